@@ -32,17 +32,23 @@ public final class BackEnd {
 
     /** Creates a user unless it exists, and returns its peer name. Fails with NAME_TAKEN if the name belongs to anyone else or to an erased user. */
     public CompletableFuture<String> putUser(String subject) {
-        return queries.call(Rpc.PUT_USER, user(subject).build()).thenApply(UserResponse::getName);
+        return put(user(subject));
     }
 
-    /** Like {@link #putUser(String)}, and also replaces the user's profile, which lists it in the directory. Fails with BAD_PROFILE. */
+    /** Like {@link #putUser(String)}, and also replaces the user's profile. A new profile is listed in the directory. Fails with BAD_PROFILE. */
     public CompletableFuture<String> putUser(
             String subject, String displayName, String description, Collection<String> tags) {
-        PutUserRequest.Builder request = user(subject);
-        request.getProfileBuilder()
-                .setDisplayName(displayName)
-                .setDescription(description)
-                .addAllTags(tags);
+        return put(user(subject).setProfile(Profile.wire(displayName, description, tags)));
+    }
+
+    /** Like {@link #putUser(String, String, String, Collection)}, and also sets {@link Profile#listed}. */
+    public CompletableFuture<String> putUser(
+            String subject, String displayName, String description, Collection<String> tags, boolean listed) {
+        return put(user(subject)
+                .setProfile(Profile.wire(displayName, description, tags).setListed(listed)));
+    }
+
+    private CompletableFuture<String> put(PutUserRequest.Builder request) {
         return queries.call(Rpc.PUT_USER, request.build()).thenApply(UserResponse::getName);
     }
 

@@ -12,8 +12,12 @@ import io.peerlink.protocol.v1.ListConversationsRequest;
 import io.peerlink.protocol.v1.Request;
 import io.peerlink.protocol.v1.SearchPeersRequest;
 import io.peerlink.protocol.v1.SendTypingRequest;
+import io.peerlink.protocol.v1.SetMuteRequest;
 import io.peerlink.protocol.v1.SetProfile;
+import io.peerlink.protocol.v1.SetReactionRequest;
 import io.peerlink.protocol.v1.Watch;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
@@ -21,10 +25,11 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 
 /**
- * Chat features: the conversation list, presence, typing indicators, activity on this peer's other devices, and the directory. They
+ * Chat features: the conversation list, edits, reactions, mutes, presence, typing indicators, activity on this peer's other devices, and the directory. They
  * complement {@link PeerLinkClient#markRead} and {@link PeerLinkClient#history}. Obtain an instance from {@link PeerLinkClient#chat}.
  * Thread-safe.
  *
@@ -74,11 +79,87 @@ public final class Chat {
                         : Optional.empty(),
                 summary.getReadUpToSequence(),
                 summary.getUnread(),
-                summary.getUnreadIsMinimum());
+                summary.getUnreadIsMinimum(),
+                summary.getDisplayName(),
+                summary.getRevision(),
+                summary.getMuted(),
+                Reads.time(summary.getMutedUntilMs()));
+    }
+
+    /** Returns the queries for a conversation, which is named by the other peer, the group or its id. */
+    public Timeline timeline(String conversation) {
+        return new Timeline(SessionClient.fold(conversation), false, queries, opener);
+    }
+
+    /** Replaces a message's body with text. See {@link #edit(MessageId, byte[], String)}. */
+    public CompletableFuture<Optional<Instant>> edit(MessageId id, String text) {
+        return edit(id, text.getBytes(StandardCharsets.UTF_8), OutgoingMessage.TEXT);
     }
 
     /**
-     * Starts to report typing, this peer's activity on other devices, and the presence of the given peers. It replaces this
+     * Replaces the body and the content type of this peer's message. Recipients keep their states. Wait for the result before the next edit of the
+     * same message. Fails with NOT_EDITABLE for a job, a sealed or retracted message, and after the routers' edit window.
+     *
+     * <p>Edits are never sealed. The client therefore reads the message first, and withholds the new body if the routers return a sealed one. A
+     * token without {@link TokenScope#RECEIVE} skips this check.
+     *
+     * @return the message's {@link HistoryMessage#editedAt}, which an edit that changes nothing leaves as it was
+     */
+    public CompletableFuture<Optional<Instant>> edit(MessageId id, byte[] body, String contentType) {
+        return new Edits(client, queries).edit(id, body, contentType);
+    }
+
+    /**
+     * Adds this peer's reaction, unless it exists. Reactions are never sealed. Fails with TOO_MANY_REACTIONS or NOT_EDITABLE.
+     *
+     * @param key 1 to 64 bytes without spaces or control characters, and not one or two dots (BAD_REQUEST)
+     */
+    public CompletableFuture<Void> react(MessageId id, String key) {
+        return setReaction(id, key, false);
+    }
+
+    /** Removes this peer's reaction if there is one. */
+    public CompletableFuture<Void> unreact(MessageId id, String key) {
+        return setReaction(id, key, true);
+    }
+
+    private CompletableFuture<Void> setReaction(MessageId id, String key, boolean remove) {
+        SetReactionRequest request = SetReactionRequest.newBuilder()
+                .setConversation(id.conversation())
+                .setSequence(id.sequence())
+                .setKey(key)
+                .setRemove(remove)
+                .build();
+        return queries.call(Rpc.SET_REACTION, request).thenApply(done -> null);
+    }
+
+    /** Mutes a conversation until {@link #unmute}. A mute stops only the posts of webhooks that notify. */
+    public CompletableFuture<Void> mute(String conversation) {
+        return setMute(conversation, true, 0);
+    }
+
+    /** Mutes a conversation until a time. A time in the past unmutes it. */
+    public CompletableFuture<Void> mute(String conversation, Instant until) {
+        return setMute(
+                conversation, true, Math.max(1, TimeUnit.MILLISECONDS.convert(Duration.between(Instant.EPOCH, until))));
+    }
+
+    /** Ends a conversation's mute if there is one. */
+    public CompletableFuture<Void> unmute(String conversation) {
+        return setMute(conversation, false, 0);
+    }
+
+    private CompletableFuture<Void> setMute(String conversation, boolean muted, long untilMs) {
+        SetMuteRequest request = SetMuteRequest.newBuilder()
+                .setConversation(SessionClient.fold(conversation))
+                .setMuted(muted)
+                .setUntilMs(untilMs)
+                .build();
+        return queries.call(Rpc.SET_MUTE, request).thenApply(done -> null);
+    }
+
+    /**
+     * Starts to report typing, changes, this peer's activity on other devices, and the presence of the given peers. It replaces this
      * client's previous watch, needs no subscription and survives reconnects.
      *
      * @throws IllegalArgumentException if there are more than 1,000 peers, or a name is not valid
@@ -93,6 +174,7 @@ public final class Chat {
                 Watch.newBuilder()
                         .setOwnActivity(true)
                         .setTyping(true)
+                        .setChanges(true)
                         .addAllPresenceOf(peers)
                         .build(),
                 Objects.requireNonNull(listener));
@@ -139,13 +221,19 @@ public final class Chat {
         return queries.call(Rpc.SEND_TYPING, request).thenApply(response -> null);
     }
 
-    /** Lists this peer in the directory, replacing its previous {@link Profile}. Fails with BAD_PROFILE. */
+    /** Replaces this peer's {@link Profile}. A new one is listed in the directory, and an existing one keeps that setting. Fails with BAD_PROFILE. */
     public CompletableFuture<Void> setProfile(String displayName, String description, Collection<String> tags) {
-        SetProfile.Builder change = SetProfile.newBuilder();
-        change.getProfileBuilder()
-                .setDisplayName(displayName)
-                .setDescription(description)
-                .addAllTags(tags);
+        return setProfile(SetProfile.newBuilder().setProfile(Profile.wire(displayName, description, tags)));
+    }
+
+    /** Like {@link #setProfile(String, String, Collection)}, and also sets {@link Profile#listed}. */
+    public CompletableFuture<Void> setProfile(
+            String displayName, String description, Collection<String> tags, boolean listed) {
+        return setProfile(SetProfile.newBuilder()
+                .setProfile(Profile.wire(displayName, description, tags).setListed(listed)));
+    }
+
+    private CompletableFuture<Void> setProfile(SetProfile.Builder change) {
         Request request = Request.newBuilder().setSetProfile(change).build();
         return request.getSerializedSize() > PROFILE_BYTES_MAX
                 ? CompletableFuture.failedFuture(

@@ -22,4 +22,13 @@ public interface ChatListener {
 
     /** Called with the current presence of each watched peer, and then with each change. */
     default void onPresence(Presence presence) {}
+
+    /** Called when messages were edited, retracted or reacted to, also by this client. Read {@link Timeline#changes}. One call can stand for several changes. */
+    default void onChanged(String conversation) {}
+
+    /** Called when the settings or members of a group or a queue changed, or this peer's own invitation, role or ban. */
+    default void onGroupChanged(String group) {}
+
+    /** Called when this peer muted or unmuted a conversation. Read {@link Chat#conversations}. */
+    default void onMuteChanged(String conversation) {}
 }

@@ -77,6 +77,11 @@ final class ChatSignals {
                 call(() -> target.onTyping(typing.getConversation(), typing.getPeer(), !typing.getStopped()));
             }
             case PRESENCE -> call(() -> target.onPresence(Presence.of(signal.getPresence())));
+            case CHANGED -> call(() -> target.onChanged(signal.getChanged().getConversation()));
+            case GROUP_CHANGED ->
+                call(() -> target.onGroupChanged(signal.getGroupChanged().getConversation()));
+            case MUTE_CHANGED ->
+                call(() -> target.onMuteChanged(signal.getMuteChanged().getConversation()));
             case WATCHING -> call(target::onCatchUp);
             case CANCELLED_JOB, KIND_NOT_SET -> {}
         }

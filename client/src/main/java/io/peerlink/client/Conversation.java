@@ -14,6 +14,10 @@ import java.util.Optional;
  * @param readUpTo the sequence of this peer's read mark
  * @param unread the number of messages from others after the read mark
  * @param unreadIsMinimum true if the router stopped counting, so that there may be more
+ * @param displayName the other peer's display name or the group's title; empty if there is none. It is not unique.
+ * @param revision as in {@link TimelinePage}; if it equals a device's revision, no message has changed
+ * @param muted true if this peer has muted the conversation
+ * @param mutedUntil when the mute ends, if it has an end
  */
 public record Conversation(
         String id,
@@ -23,4 +27,33 @@ public record Conversation(
         Optional<HistoryMessage> lastMessage,
         long readUpTo,
         long unread,
-        boolean unreadIsMinimum) {}
+        boolean unreadIsMinimum,
+        String displayName,
+        String revision,
+        boolean muted,
+        Optional<Instant> mutedUntil) {
+    /** Creates an entry without a display name, a revision or a mute. */
+    public Conversation(
+            String id,
+            String name,
+            boolean group,
+            Instant activeAt,
+            Optional<HistoryMessage> lastMessage,
+            long readUpTo,
+            long unread,
+            boolean unreadIsMinimum) {
+        this(
+                id,
+                name,
+                group,
+                activeAt,
+                lastMessage,
+                readUpTo,
+                unread,
+                unreadIsMinimum,
+                "",
+                "",
+                false,
+                Optional.empty());
+    }
+}

@@ -12,6 +12,7 @@ import java.util.Optional;
  * @param members the number of members
  * @param role this peer's role; empty if it is not a member
  * @param visibleAfter this peer's membership shows the messages after this sequence
+ * @param title empty if the group has none
  */
 public record GroupInfo(
         String name,
@@ -20,7 +21,20 @@ public record GroupInfo(
         boolean announcements,
         int members,
         Optional<GroupRole> role,
-        long visibleAfter) {
+        long visibleAfter,
+        String title) {
+    /** Describes a group without a title. */
+    public GroupInfo(
+            String name,
+            boolean isPrivate,
+            boolean sharedHistory,
+            boolean announcements,
+            int members,
+            Optional<GroupRole> role,
+            long visibleAfter) {
+        this(name, isPrivate, sharedHistory, announcements, members, role, visibleAfter, "");
+    }
+
     static GroupInfo of(io.peerlink.protocol.v1.GroupInfo info) {
         return new GroupInfo(
                 info.getGroup(),
@@ -29,6 +43,7 @@ public record GroupInfo(
                 info.getAnnouncements(),
                 info.getMembers(),
                 info.getRoleValue() == 0 ? Optional.empty() : Optional.of(GroupRole.of(info.getRole())),
-                info.getVisibleAfter());
+                info.getVisibleAfter(),
+                info.getTitle());
     }
 }

@@ -8,5 +8,11 @@ import java.time.Instant;
  * @param peer the member's name
  * @param since the time at which it joined
  * @param role its role in the group
+ * @param displayName empty if the member has none or blocks this peer. It is not unique.
  */
-public record GroupMember(String peer, Instant since, GroupRole role) {}
+public record GroupMember(String peer, Instant since, GroupRole role, String displayName) {
+    /** Describes a member without a display name. */
+    public GroupMember(String peer, Instant since, GroupRole role) {
+        this(peer, since, role, "");
+    }
+}

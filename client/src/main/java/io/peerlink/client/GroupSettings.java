@@ -1,6 +1,7 @@
 package io.peerlink.client;
 
 import io.peerlink.protocol.v1.UpdateGroupRequest;
+import java.time.Duration;
 
 /** The settings that {@link Groups#create} sets or {@link Groups#update} changes. The others keep their defaults or values. Immutable. */
 public final class GroupSettings {
@@ -28,6 +29,21 @@ public final class GroupSettings {
     /** Returns a copy that sets whether peers join as readers, and only admins and owners see the members and other peers' states. */
     public GroupSettings withAnnouncements(boolean announcements) {
         return new GroupSettings(request.toBuilder().setAnnouncements(announcements));
+    }
+
+    /** Returns a copy that sets the title: up to 100 characters without control characters (BAD_REQUEST). An empty one removes it. */
+    public GroupSettings withTitle(String title) {
+        return new GroupSettings(request.toBuilder().setTitle(title));
+    }
+
+    /** Returns a copy that sets how long delivered messages are kept, including stored ones: from 1 second to the routers' maximum (BAD_RETENTION). */
+    public GroupSettings withRetention(Duration time) {
+        return new GroupSettings(request.toBuilder().setRetentionMs(Retentions.wire(time)));
+    }
+
+    /** Returns a copy that restores the routers' default retention. */
+    public GroupSettings withDefaultRetention() {
+        return new GroupSettings(request.toBuilder().setRetentionMs(0));
     }
 
     UpdateGroupRequest of(String group) {

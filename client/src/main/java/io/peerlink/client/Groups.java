@@ -8,6 +8,8 @@ import io.peerlink.protocol.v1.GetGroupRequest;
 import io.peerlink.protocol.v1.ListPublicGroupsRequest;
 import io.peerlink.protocol.v1.Request;
 import io.peerlink.protocol.v1.UpdateGroupRequest;
+import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** Creates groups with settings, changes the settings, and lists the public groups. Obtain an instance from {@link PeerLinkClient#groupSettings}. Thread-safe. */
@@ -27,12 +29,18 @@ public final class Groups {
     public CompletableFuture<Void> create(String group, GroupSettings settings) {
         UpdateGroupRequest wanted = settings.of(SessionClient.fold(group));
         if (wanted.getSerializedSize() > REQUEST_BYTES_MAX) {
-            return CompletableFuture.failedFuture(PendingRequest.badName());
+            return CompletableFuture.failedFuture(
+                    group.length() > SessionClient.NAME_LENGTH_MAX
+                            ? PendingRequest.badName()
+                            : new PeerLinkException(
+                                    ErrorCode.BAD_REQUEST, "the title is too long (limit 100 characters)", "", false));
         }
         return client.submitWhenSupported(Request.newBuilder()
                 .setCreateGroup(CreateGroup.newBuilder()
                         .setGroup(wanted.getGroup())
                         .setPrivate(wanted.getPrivate())
+                        .setTitle(wanted.getTitle())
+                        .setRetentionMs(wanted.getRetentionMs())
                         .setSharedHistory(wanted.getSharedHistory())
                         .setAnnouncements(wanted.getAnnouncements()))
                 .build());
@@ -44,6 +52,14 @@ public final class Groups {
                         Rpc.GET_GROUP,
                         GetGroupRequest.newBuilder().setGroup(group).build())
                 .thenApply(GroupInfo::of);
+    }
+
+    /** Returns the retention in force, or empty if the routers are too old to report it. Fails like {@link #get}. */
+    public CompletableFuture<Optional<Duration>> retention(String group) {
+        return queries.call(
+                        Rpc.GET_GROUP,
+                        GetGroupRequest.newBuilder().setGroup(group).build())
+                .thenApply(info -> Retentions.of(info.getRetentionMs()));
     }
 
     /** Changes settings, and returns the result. Owners and admins only (ROLE_TOO_LOW). */

@@ -4,7 +4,11 @@ import io.peerlink.client.encryption.Opened;
 import io.peerlink.client.encryption.Opener;
 import io.peerlink.client.inbox.MessageForm;
 import io.peerlink.protocol.v1.Messages;
+import io.peerlink.protocol.v1.StateCounts;
 import java.time.Instant;
+import java.util.Collections;
+import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -34,6 +38,15 @@ public final class HistoryMessage {
         return IntStream.range(0, run.getBodiesCount()).mapToObj(offset -> new HistoryMessage(run, offset, opener));
     }
 
+    /** Returns the messages of a page, or throws PROTOCOL_VIOLATION if a run is malformed. */
+    static List<HistoryMessage> all(List<Messages> runs, Opener opener) {
+        if (!runs.stream().allMatch(MessageForm::isWellFormed)) {
+            throw new PeerLinkException(
+                    ErrorCode.PROTOCOL_VIOLATION, "the router returned a malformed history page", "", false);
+        }
+        return runs.stream().flatMap(run -> of(run, opener)).toList();
+    }
+
     /** Returns the first message of a run, or throws PROTOCOL_VIOLATION if the run is empty or malformed. */
     static HistoryMessage first(Messages run, Opener opener) {
         if (run.getBodiesCount() == 0 || !MessageForm.isWellFormed(run)) {
@@ -60,6 +73,36 @@ public final class HistoryMessage {
     /** Returns true if the message was retracted. It then has an empty body and no headers. */
     public boolean isRetracted() {
         return run.getRetracted();
+    }
+
+    /** Returns when the sender last replaced the body, or empty if it has not. */
+    public Optional<Instant> editedAt() {
+        return Reads.time(run.getEditedAtMs());
+    }
+
+    /** Returns the reactions in the order of their first use. Only the history and its changes have them. */
+    public List<Reaction> reactions() {
+        return run.getReactionsList().stream()
+                .map(reaction -> new Reaction(reaction.getKey(), reaction.getCount(), reaction.getMine()))
+                .toList();
+    }
+
+    /**
+     * Returns the number of recipients in each state that has any. It is empty except for this peer's own messages from {@link Timeline#withStates},
+     * and in an announcement group that hides its members from this peer.
+     */
+    public Map<MessageStatus.State, Integer> states() {
+        StateCounts counts = run.getStates();
+        Map<MessageStatus.State, Integer> states = new EnumMap<>(MessageStatus.State.class);
+        states.put(MessageStatus.State.SENT, counts.getSent());
+        states.put(MessageStatus.State.DELIVERED, counts.getDelivered());
+        states.put(MessageStatus.State.READ, counts.getRead());
+        states.put(MessageStatus.State.LEFT, counts.getLeft());
+        states.put(MessageStatus.State.EXPIRED, counts.getExpired());
+        states.put(MessageStatus.State.FAILED, counts.getFailed());
+        states.put(MessageStatus.State.CANCELLED, counts.getCancelled());
+        states.values().removeIf(count -> count == 0);
+        return Collections.unmodifiableMap(states);
     }
 
     /** Returns the sender's name. */

@@ -23,6 +23,11 @@ public interface IncomingMessage {
     /** Returns the time at which the leader accepted the message, by the leader's clock. */
     Instant sentAt();
 
+    /** Returns when the sender last replaced the body before this delivery. A later edit is not delivered; see {@link ChatListener#onChanged}. */
+    default Optional<Instant> editedAt() {
+        return Optional.empty();
+    }
+
     /**
      * Returns the end of the message's time to live by the leader's clock, or {@link Instant#MAX} if it is unknown. The
      * client does not start the handler after this time. If the time passes while the handler runs, or before the

@@ -26,7 +26,7 @@ public final class ManagedGroup {
     }
 
     /**
-     * Allows a peer to join once. The peer is not notified; it finds the invitation with
+     * Allows a peer to join once. The peer gets {@link ChatListener#onGroupChanged}, and finds the invitation with
      * {@link PeerLinkClient#invitations}. Fails with BANNED, ALREADY_A_MEMBER or TOO_MANY_INVITED.
      */
     public CompletableFuture<GroupChange> invite(String peer) {

@@ -4,6 +4,8 @@ import io.peerlink.client.session.Queries;
 import io.peerlink.client.session.Rpc;
 import io.peerlink.protocol.v1.ListFailureReasonsRequest;
 import io.peerlink.protocol.v1.ListGroupsRequest;
+import io.peerlink.protocol.v1.ListOwnReactionsRequest;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /** The queries that complete an export of a peer's data. Obtain an instance from {@link PeerLinkClient#ownData}. Paging is as in {@link Chat}. Thread-safe. */
@@ -50,6 +52,35 @@ public final class OwnData {
                                         new MessageId(page.getConversation(), reason.getUpToSequence()),
                                         reason.getAuthor(),
                                         reason.getText()))
+                                .toList(),
+                        page.getCursor()));
+    }
+
+    /**
+     * This peer's reactions to one message.
+     *
+     * @param message the message
+     * @param keys the keys of the reactions
+     */
+    public record Reactions(MessageId message, List<String> keys) {
+        /** Copies the list. */
+        public Reactions {
+            keys = List.copyOf(keys);
+        }
+    }
+
+    /** Returns one page of this peer's reactions in all conversations. */
+    public CompletableFuture<Page<Reactions>> reactions(String cursor, int limit) {
+        ListOwnReactionsRequest request = ListOwnReactionsRequest.newBuilder()
+                .setAfter(cursor)
+                .setPageSize(Reads.pageSize(limit))
+                .build();
+        return queries.call(Rpc.LIST_OWN_REACTIONS, request)
+                .thenApply(page -> new Page<>(
+                        page.getReactionsList().stream()
+                                .map(entry -> new Reactions(
+                                        new MessageId(entry.getConversation(), entry.getSequence()),
+                                        entry.getKeysList()))
                                 .toList(),
                         page.getCursor()));
     }

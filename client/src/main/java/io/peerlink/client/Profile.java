@@ -1,5 +1,6 @@
 package io.peerlink.client;
 
+import java.util.Collection;
 import java.util.List;
 
 /**
@@ -9,14 +10,33 @@ import java.util.List;
  * @param displayName up to 64 characters in any script. The peer chooses it freely, so show the peer's name beside it.
  * @param description up to 1,000 characters
  * @param tags up to 16 tags, each with the syntax of a name
+ * @param listed false if searches omit the profile. It can still be read by name, and lists show its display name.
  */
-public record Profile(String peer, String displayName, String description, List<String> tags) {
+public record Profile(String peer, String displayName, String description, List<String> tags, boolean listed) {
     /** Copies the list. */
     public Profile {
         tags = List.copyOf(tags);
     }
 
+    /** Creates a listed profile. */
+    public Profile(String peer, String displayName, String description, List<String> tags) {
+        this(peer, displayName, description, tags, true);
+    }
+
+    static io.peerlink.protocol.v1.Profile.Builder wire(
+            String displayName, String description, Collection<String> tags) {
+        return io.peerlink.protocol.v1.Profile.newBuilder()
+                .setDisplayName(displayName)
+                .setDescription(description)
+                .addAllTags(tags);
+    }
+
     static Profile of(String peer, io.peerlink.protocol.v1.Profile profile) {
-        return new Profile(peer, profile.getDisplayName(), profile.getDescription(), profile.getTagsList());
+        return new Profile(
+                peer,
+                profile.getDisplayName(),
+                profile.getDescription(),
+                profile.getTagsList(),
+                !profile.hasListed() || profile.getListed());
     }
 }

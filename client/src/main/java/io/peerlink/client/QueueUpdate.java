@@ -37,6 +37,16 @@ public final class QueueUpdate {
         return new QueueUpdate(request.toBuilder().setPaused(paused));
     }
 
+    /** Returns a copy that sets how long finished jobs are kept, including stored ones: from 1 second to the routers' maximum (BAD_RETENTION). */
+    public QueueUpdate withRetention(Duration time) {
+        return new QueueUpdate(request.toBuilder().setRetentionMs(Retentions.wire(time)));
+    }
+
+    /** Returns a copy that restores the routers' default retention. */
+    public QueueUpdate withDefaultRetention() {
+        return new QueueUpdate(request.toBuilder().setRetentionMs(0));
+    }
+
     UpdateQueueRequest of(String queue) {
         return request.toBuilder().setQueue(queue).build();
     }

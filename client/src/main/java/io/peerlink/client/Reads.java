@@ -2,7 +2,6 @@ package io.peerlink.client;
 
 import io.peerlink.client.encryption.Opener;
 import io.peerlink.client.inbox.Failures;
-import io.peerlink.client.inbox.MessageForm;
 import io.peerlink.client.inbox.ReceiptBook;
 import io.peerlink.client.session.Queries;
 import io.peerlink.client.session.Rpc;
@@ -186,15 +185,7 @@ final class Reads {
     }
 
     private HistoryPage history(GetHistoryResponse answer) {
-        if (!answer.getMessagesList().stream().allMatch(MessageForm::isWellFormed)) {
-            throw new PeerLinkException(
-                    ErrorCode.PROTOCOL_VIOLATION, "the router returned a malformed history page", "", false);
-        }
-        return new HistoryPage(
-                answer.getMessagesList().stream()
-                        .flatMap(run -> HistoryMessage.of(run, opener))
-                        .toList(),
-                answer.getMore());
+        return new HistoryPage(HistoryMessage.all(answer.getMessagesList(), opener), answer.getMore());
     }
 
     CompletableFuture<List<String>> groups() {
@@ -272,7 +263,8 @@ final class Reads {
                                 .map(member -> new GroupMember(
                                         member.getPeer(),
                                         Instant.ofEpochMilli(member.getSinceMs()),
-                                        GroupRole.of(member.getRole())))
+                                        GroupRole.of(member.getRole()),
+                                        member.getDisplayName()))
                                 .toList(),
                         page.getMore()),
                 GroupMember::peer);

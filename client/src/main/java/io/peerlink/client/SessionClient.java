@@ -302,7 +302,11 @@ final class SessionClient implements PeerLinkClient {
                         .thenApply(Schedule::of));
     }
 
-    private Optional<PeerLinkException> validate(OutgoingMessage message) {
+    boolean canSeal() {
+        return parts.sealed().isPresent();
+    }
+
+    Optional<PeerLinkException> validate(OutgoingMessage message) {
         int bodyBytesMax = attachment()
                 .map(known -> known.limits().bodyBytesMax())
                 .filter(limit -> limit > 0)

@@ -18,7 +18,10 @@ record SessionTokens(Queries queries) implements Tokens {
     @Override
     public CompletableFuture<Created> create(Set<TokenScope> scopes, Optional<Duration> ttl, String label) {
         CreateTokenRequest.Builder request = CreateTokenRequest.newBuilder().setLabel(label);
-        scopes.forEach(scope -> request.addScopes(TokenMapper.wire(scope)));
+        // MANAGE includes SELF, and a request for every scope must also work with older routers.
+        scopes.stream()
+                .filter(scope -> scope != TokenScope.SELF || !scopes.contains(TokenScope.MANAGE))
+                .forEach(scope -> request.addScopes(TokenMapper.wire(scope)));
         // Round up to 1 ms, because 0 means no expiry.
         ttl.ifPresent(given -> request.setTtlMs(Math.max(1, given.toMillis())));
         return queries.call(Rpc.CREATE_TOKEN, request.build())

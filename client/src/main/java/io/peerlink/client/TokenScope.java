@@ -7,5 +7,7 @@ public enum TokenScope {
     /** Receive and acknowledge messages, mark them read, and read status, history and pending messages. */
     RECEIVE,
     /** Manage groups, invitations, the block list and tokens. */
-    MANAGE
+    MANAGE,
+    /** Block peers, leave groups, mute conversations, and set the profile and presence. {@link #MANAGE} includes it. */
+    SELF
 }

@@ -32,7 +32,17 @@ public final class Webhook {
 
     /** Like {@link #deliverTo}, but posts only the metadata of messages that are still unconfirmed after a time of 1 s to 24 hours. */
     public CompletableFuture<String> notifyAt(String url, Duration after) {
+        return setNotifying(url, after, false);
+    }
+
+    /** Like {@link #notifyAt}, but reports the messages that are still unread, even if a device has confirmed them. The time is at most 12 hours. */
+    public CompletableFuture<String> notifyUnreadAt(String url, Duration after) {
+        return setNotifying(url, after, true);
+    }
+
+    private CompletableFuture<String> setNotifying(String url, Duration after, boolean untilRead) {
         return set(SetWebhookRequest.newBuilder()
+                .setUntilRead(untilRead)
                 .setUrl(url)
                 .setMode(WebhookMode.WEBHOOK_NOTIFY)
                 .setAfterMs(Math.max(1, TimeUnit.MILLISECONDS.convert(after))));

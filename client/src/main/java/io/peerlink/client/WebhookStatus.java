@@ -17,6 +17,7 @@ import java.util.Optional;
  * @param lastErrorAt when it failed
  * @param lastSuccessAt the time of the last 2xx response
  * @param nextAttemptAt present while the webhook waits after a failure
+ * @param untilRead true if it reports unread messages, even confirmed ones
  */
 public record WebhookStatus(
         String url,
@@ -27,7 +28,22 @@ public record WebhookStatus(
         Optional<String> lastError,
         Optional<Instant> lastErrorAt,
         Optional<Instant> lastSuccessAt,
-        Optional<Instant> nextAttemptAt) {
+        Optional<Instant> nextAttemptAt,
+        boolean untilRead) {
+    /** Describes a webhook that does not wait for read marks. */
+    public WebhookStatus(
+            String url,
+            Optional<Duration> notifyAfter,
+            boolean paused,
+            long backlog,
+            int failures,
+            Optional<String> lastError,
+            Optional<Instant> lastErrorAt,
+            Optional<Instant> lastSuccessAt,
+            Optional<Instant> nextAttemptAt) {
+        this(url, notifyAfter, paused, backlog, failures, lastError, lastErrorAt, lastSuccessAt, nextAttemptAt, false);
+    }
+
     static WebhookStatus of(WebhookInfo info) {
         return new WebhookStatus(
                 info.getUrl(),
@@ -38,6 +54,7 @@ public record WebhookStatus(
                 Optional.of(info.getLastError()).filter(error -> !error.isEmpty()),
                 Reads.time(info.getLastErrorAtMs()),
                 Reads.time(info.getLastSuccessAtMs()),
-                Reads.time(info.getNextAttemptAtMs()));
+                Reads.time(info.getNextAttemptAtMs()),
+                info.getUntilRead());
     }
 }

@@ -18,9 +18,11 @@ import io.peerlink.protocol.v1.PurgeJobsRequest;
 import io.peerlink.protocol.v1.PurgeJobsResponse;
 import io.peerlink.protocol.v1.QueueSettings;
 import io.peerlink.protocol.v1.Request;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
@@ -48,6 +50,15 @@ public final class WorkQueue {
 
     /** Creates the queue with this peer as its owner. Fails with GROUP_EXISTS, NAME_TAKEN, BAD_NAME or BAD_QUEUE_SETTINGS. */
     public CompletableFuture<Void> create(QueueOptions options) {
+        return create(options, 0);
+    }
+
+    /** Like {@link #create(QueueOptions)}, with a retention as in {@link QueueUpdate#withRetention}. */
+    public CompletableFuture<Void> create(QueueOptions options, Duration retention) {
+        return create(options, Retentions.wire(retention));
+    }
+
+    private CompletableFuture<Void> create(QueueOptions options, long retentionMs) {
         long leaseMs = TimeUnit.MILLISECONDS.convert(options.lease());
         long backoffMs = TimeUnit.MILLISECONDS.convert(options.backoff());
         // On the wire, 0 would select the default.
@@ -65,6 +76,7 @@ public final class WorkQueue {
                         .setSettings(QueueSettings.newBuilder()
                                 .setMaxAttempts(options.maxAttempts())
                                 .setLeaseMs(leaseMs)
+                                .setRetentionMs(retentionMs)
                                 .setBackoffMs(backoffMs)))
                 .build());
     }
@@ -93,6 +105,13 @@ public final class WorkQueue {
         return queries()
                 .call(Rpc.GET_QUEUE, GetQueueRequest.newBuilder().setQueue(name).build())
                 .thenApply(QueueInfo::of);
+    }
+
+    /** Returns how long finished jobs are kept, or empty if the routers are too old to report it. */
+    public CompletableFuture<Optional<Duration>> retention() {
+        return queries()
+                .call(Rpc.GET_QUEUE, GetQueueRequest.newBuilder().setQueue(name).build())
+                .thenApply(info -> Retentions.of(info.getSettings().getRetentionMs()));
     }
 
     /** Changes settings, and returns the result. Fails with BAD_QUEUE_SETTINGS. Owners and admins only (ROLE_TOO_LOW). */

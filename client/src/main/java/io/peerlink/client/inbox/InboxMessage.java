@@ -57,6 +57,11 @@ final class InboxMessage implements IncomingMessage {
     }
 
     @Override
+    public Optional<Instant> editedAt() {
+        return run.getEditedAtMs() == 0 ? Optional.empty() : Optional.of(Instant.ofEpochMilli(run.getEditedAtMs()));
+    }
+
+    @Override
     public Instant expiresAt() {
         return run.getExpiresAtMs() == 0 ? Instant.MAX : Instant.ofEpochMilli(run.getExpiresAtMs());
     }

@@ -177,9 +177,7 @@ public final class Outbox {
         while (onStream < sent.size() && onStream - from < limit && bytes < FRAME_BYTES_MAX) {
             PendingRequest request = sent.get(onStream);
             bytes += request.bytes();
-            if (request instanceof PendingRequest.Sending sending) {
-                sending.routerSupports(routerFormat);
-            }
+            request.routerSupports(routerFormat);
             request.addTo(frame, before);
             before = request;
             onStream++;

@@ -32,6 +32,16 @@ public abstract sealed class PendingRequest {
         this.deadlineNanos = deadlineNanos;
     }
 
+    /**
+     * An old router would accept the request and drop its newer fields. It gets an empty request instead, which uses up
+     * the sequence and is refused. While such a router leads, no other can have accepted the request.
+     */
+    abstract void routerSupports(int format);
+
+    private static boolean refusesEmptyRequest(PeerLinkException error) {
+        return error.code() == ErrorCode.BAD_REQUEST || error.code() == ErrorCode.SEQUENCE_CONFLICT;
+    }
+
     /** Appends this request to the frame. {@code before} is the frame's last request, or null if the frame is empty. */
     abstract void addTo(Requests.Builder frame, @Nullable PendingRequest before);
 
@@ -197,10 +207,7 @@ public abstract sealed class PendingRequest {
             return !send.getIdempotencyKey().isEmpty();
         }
 
-        /**
-         * An old router would accept the message and drop its metadata. It gets an empty request instead, which uses up
-         * the sequence and is refused. While such a router leads, no other can have accepted the message.
-         */
+        @Override
         void routerSupports(int format) {
             withheld = hasMetadata() && format < (needsApplicationsFormat() ? APPLICATIONS_FORMAT : METADATA_FORMAT);
         }
@@ -266,8 +273,7 @@ public abstract sealed class PendingRequest {
 
         @Override
         public void fail(PeerLinkException error) {
-            boolean tooOld =
-                    withheld && (error.code() == ErrorCode.BAD_REQUEST || error.code() == ErrorCode.SEQUENCE_CONFLICT);
+            boolean tooOld = withheld && refusesEmptyRequest(error);
             CompletableFuture<?> awaited = scheduled != null ? scheduled : future;
             awaited.completeExceptionally(
                     tooOld
@@ -288,6 +294,7 @@ public abstract sealed class PendingRequest {
         private final CompletableFuture<T> future = new CompletableFuture<>();
         private final Request request;
         private final BiFunction<String, Instant, T> outcome;
+        private volatile boolean withheld;
 
         /** @param outcome builds the result from the subject and time in {@code Done} */
         public Change(Request request, long deadlineNanos, BiFunction<String, Instant, T> outcome) {
@@ -298,7 +305,12 @@ public abstract sealed class PendingRequest {
 
         @Override
         void addTo(Requests.Builder frame, @Nullable PendingRequest before) {
-            frame.addRequests(request);
+            frame.addRequests(withheld ? Request.getDefaultInstance() : request);
+        }
+
+        @Override
+        void routerSupports(int format) {
+            withheld = RecentRequests.isTooNew(request, format);
         }
 
         @Override
@@ -323,7 +335,8 @@ public abstract sealed class PendingRequest {
 
         @Override
         public void fail(PeerLinkException error) {
-            future.completeExceptionally(withName(name(), error));
+            future.completeExceptionally(
+                    withheld && refusesEmptyRequest(error) ? RecentRequests.upgradePending() : withName(name(), error));
         }
 
         /** Returns the name that the request refers to, or an empty string if it refers to none or two. */

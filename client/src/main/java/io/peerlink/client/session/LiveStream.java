@@ -120,6 +120,10 @@ final class LiveStream implements Connection.Events {
         return connection;
     }
 
+    int supportedFormat() {
+        return attached.getSupportedFormat();
+    }
+
     String clusterId() {
         return clusterId;
     }

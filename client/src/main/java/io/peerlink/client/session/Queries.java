@@ -7,6 +7,7 @@ import io.grpc.stub.StreamObserver;
 import io.peerlink.client.ErrorCode;
 import io.peerlink.client.PeerLinkException;
 import io.peerlink.client.identity.Identity;
+import io.peerlink.client.outbox.RecentRequests;
 import io.peerlink.protocol.v1.AccountsGrpc;
 import io.peerlink.protocol.v1.EraseSelfRequest;
 import java.util.ArrayDeque;
@@ -186,12 +187,17 @@ public final class Queries {
                 held.add(this);
                 return;
             }
+            Q message = request.apply(live.get());
+            if (RecentRequests.isTooNew(message, live.get().supportedFormat())) {
+                end(RecentRequests.upgradePending());
+                return;
+            }
             inFlight++;
 
             sent = true;
             ClientCall<Q, R> call = live.get().newCall(method, false);
             current = call;
-            ClientCalls.asyncUnaryCall(call, request.apply(live.get()), new Response());
+            ClientCalls.asyncUnaryCall(call, message, new Response());
         }
 
         private void onResponse(@Nullable R response, @Nullable Throwable failure) {

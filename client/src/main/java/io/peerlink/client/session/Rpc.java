@@ -14,6 +14,8 @@ import io.peerlink.protocol.v1.CreateTokenRequest;
 import io.peerlink.protocol.v1.CreateTokenResponse;
 import io.peerlink.protocol.v1.DeadLetterChange;
 import io.peerlink.protocol.v1.DeadLetterSelection;
+import io.peerlink.protocol.v1.EditMessageRequest;
+import io.peerlink.protocol.v1.EditMessageResponse;
 import io.peerlink.protocol.v1.EraseSelfRequest;
 import io.peerlink.protocol.v1.EraseSelfResponse;
 import io.peerlink.protocol.v1.EraseUserRequest;
@@ -37,6 +39,8 @@ import io.peerlink.protocol.v1.LeaseJobsRequest;
 import io.peerlink.protocol.v1.LeaseJobsResponse;
 import io.peerlink.protocol.v1.ListBlockedRequest;
 import io.peerlink.protocol.v1.ListBlockedResponse;
+import io.peerlink.protocol.v1.ListChangesRequest;
+import io.peerlink.protocol.v1.ListChangesResponse;
 import io.peerlink.protocol.v1.ListConversationsRequest;
 import io.peerlink.protocol.v1.ListConversationsResponse;
 import io.peerlink.protocol.v1.ListDeadLettersRequest;
@@ -51,6 +55,8 @@ import io.peerlink.protocol.v1.ListJobsRequest;
 import io.peerlink.protocol.v1.ListJobsResponse;
 import io.peerlink.protocol.v1.ListMembersRequest;
 import io.peerlink.protocol.v1.ListMembersResponse;
+import io.peerlink.protocol.v1.ListOwnReactionsRequest;
+import io.peerlink.protocol.v1.ListOwnReactionsResponse;
 import io.peerlink.protocol.v1.ListPendingRequest;
 import io.peerlink.protocol.v1.ListPendingResponse;
 import io.peerlink.protocol.v1.ListPublicGroupsRequest;
@@ -81,6 +87,10 @@ import io.peerlink.protocol.v1.SearchPeersRequest;
 import io.peerlink.protocol.v1.SearchPeersResponse;
 import io.peerlink.protocol.v1.SendTypingRequest;
 import io.peerlink.protocol.v1.SendTypingResponse;
+import io.peerlink.protocol.v1.SetMuteRequest;
+import io.peerlink.protocol.v1.SetMuteResponse;
+import io.peerlink.protocol.v1.SetReactionRequest;
+import io.peerlink.protocol.v1.SetReactionResponse;
 import io.peerlink.protocol.v1.SetWebhookRequest;
 import io.peerlink.protocol.v1.SettleJobsRequest;
 import io.peerlink.protocol.v1.SettleJobsResponse;
@@ -160,6 +170,15 @@ public final class Rpc<Q, R> {
             new Rpc<>(ChatGrpc.getSearchPeersMethod());
     public static final Rpc<GetProfileRequest, GetProfileResponse> GET_PROFILE =
             new Rpc<>(ChatGrpc.getGetProfileMethod());
+    public static final Rpc<ListChangesRequest, ListChangesResponse> LIST_CHANGES =
+            new Rpc<>(ChatGrpc.getListChangesMethod());
+    public static final Rpc<EditMessageRequest, EditMessageResponse> EDIT_MESSAGE =
+            new Rpc<>(ChatGrpc.getEditMessageMethod());
+    public static final Rpc<SetReactionRequest, SetReactionResponse> SET_REACTION =
+            new Rpc<>(ChatGrpc.getSetReactionMethod());
+    public static final Rpc<ListOwnReactionsRequest, ListOwnReactionsResponse> LIST_OWN_REACTIONS =
+            new Rpc<>(ChatGrpc.getListOwnReactionsMethod());
+    public static final Rpc<SetMuteRequest, SetMuteResponse> SET_MUTE = new Rpc<>(ChatGrpc.getSetMuteMethod());
 
     public static final Rpc<MessageSelection, GetStatusResponse> CANCEL_MESSAGE =
             new Rpc<>(OutboxGrpc.getCancelMessageMethod());

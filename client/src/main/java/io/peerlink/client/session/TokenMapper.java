@@ -27,6 +27,7 @@ public final class TokenMapper {
             case SEND -> io.peerlink.protocol.v1.TokenScope.SCOPE_SEND;
             case RECEIVE -> io.peerlink.protocol.v1.TokenScope.SCOPE_RECEIVE;
             case MANAGE -> io.peerlink.protocol.v1.TokenScope.SCOPE_MANAGE;
+            case SELF -> io.peerlink.protocol.v1.TokenScope.SCOPE_SELF;
         };
     }
 }

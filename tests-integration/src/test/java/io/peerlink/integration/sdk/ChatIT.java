@@ -7,16 +7,37 @@ import io.peerlink.client.Chat;
 import io.peerlink.client.ChatListener;
 import io.peerlink.client.Conversation;
 import io.peerlink.client.ErrorCode;
+import io.peerlink.client.GroupMember;
+import io.peerlink.client.GroupSettings;
+import io.peerlink.client.Groups;
 import io.peerlink.client.HistoryMessage;
 import io.peerlink.client.IncomingMessage;
+import io.peerlink.client.MessageId;
+import io.peerlink.client.MessageStatus;
+import io.peerlink.client.OutgoingMessage;
+import io.peerlink.client.OwnData;
 import io.peerlink.client.Page;
 import io.peerlink.client.PeerLinkClient;
 import io.peerlink.client.Presence;
 import io.peerlink.client.Profile;
+import io.peerlink.client.QueueOptions;
+import io.peerlink.client.QueueUpdate;
+import io.peerlink.client.Reaction;
+import io.peerlink.client.Timeline;
+import io.peerlink.client.TimelinePage;
+import io.peerlink.client.TokenScope;
+import io.peerlink.client.Tokens;
+import io.peerlink.client.WorkQueue;
 import io.peerlink.client.identity.Identity;
 import io.peerlink.integration.support.SdkFixture;
 import io.peerlink.integration.support.TestCluster;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
@@ -67,6 +88,21 @@ final class ChatIT extends SdkFixture {
         @Override
         public void onPresence(Presence presence) {
             lines.add(presence.peer() + " " + presence.state());
+        }
+
+        @Override
+        public void onChanged(String name) {
+            lines.add("changed " + name);
+        }
+
+        @Override
+        public void onGroupChanged(String name) {
+            lines.add("group " + name);
+        }
+
+        @Override
+        public void onMuteChanged(String name) {
+            lines.add("mute " + name);
         }
 
         void expect(String... expected) {
@@ -165,5 +201,118 @@ final class ChatIT extends SdkFixture {
 
         zoe.removeProfile().join();
         assertThat(other.profile("dir-zoe").join()).isEmpty();
+    }
+
+    @Test
+    void aDeviceCatchesUpWithEditsAndReactions() {
+        PeerLinkClient ann = connect("edit-ann");
+        PeerLinkClient ben = connect("edit-ben");
+        Timeline timeline = ben.chat().timeline("Edit-Ann");
+        assertThat(timeline.after(0, 0).join().messages()).isEmpty();
+        MessageId last = sendMany(ann, ben, 3);
+        TimelinePage loaded = timeline.latest(0).join();
+
+        Optional<Instant> editedAt = ann.chat().edit(last, "two").join();
+        ben.chat().react(last, "+1").join();
+        ann.chat().react(last, "+1").join();
+        ben.chat().unreact(last, "+1").join();
+
+        TimelinePage changes = timeline.changes(loaded.revision(), 0).join();
+        assertThat(changes.messages()).singleElement().satisfies(message -> {
+            assertThat(message.editedAt()).isPresent().isEqualTo(editedAt);
+            assertThat(message.reactions()).containsExactly(new Reaction("+1", 1, false));
+        });
+        assertThat(ben.chat().conversations("", 1).join().items())
+                .map(Conversation::revision)
+                .containsExactly(changes.revision());
+        assertThat(timeline.after(1, 0).join().messages())
+                .map(HistoryMessage::text)
+                .containsExactly("1", "two");
+        assertThat(failureOf(timeline.message(4))).isEqualTo(ErrorCode.UNKNOWN_MESSAGE);
+        assertThat(ann.chat()
+                        .timeline("edit-ben")
+                        .withStates()
+                        .message(3)
+                        .join()
+                        .states())
+                .isEqualTo(Map.of(MessageStatus.State.SENT, 1));
+        assertThat(ann.ownData().reactions("", 0).join().items())
+                .containsExactly(new OwnData.Reactions(last, List.of("+1")));
+        List<Optional<Instant>> received = new CopyOnWriteArrayList<>();
+        ben.subscribe(message -> received.add(message.editedAt()));
+        await().until(() -> received.equals(List.of(Optional.empty(), Optional.empty(), editedAt)));
+    }
+
+    @Test
+    void theClientItselfRefusesToEditASealedMessage() {
+        PeerLinkClient ann = connect("seal-ann");
+        MessageId id = ann.send(
+                        OutgoingMessage.bytes(connect("seal-ben").name(), new byte[1], "application/peerlink-e2ee"))
+                .id();
+
+        assertThat(ann.chat().edit(id, "secret"))
+                .failsWithin(WAIT)
+                .withThrowableThat()
+                .withMessageContaining(id + " is sealed");
+    }
+
+    @Test
+    void aTokenThatCannotReadEditsAndMutes() {
+        PeerLinkClient ann = connect("self-ann");
+        MessageId id = send(ann, connect("self-ben"), "old");
+        Tokens.Created created = ann.tokens()
+                .create(Set.of(TokenScope.SEND, TokenScope.SELF), Optional.empty(), "")
+                .join();
+        Chat chat = connect(PeerLinkClient.builder().servers(CLUSTER.servers()).token(created.token()))
+                .chat();
+
+        assertThat(created.info().scopes()).containsOnly(TokenScope.SEND, TokenScope.SELF);
+        assertThat(chat.edit(id, "new").join()).isPresent();
+        assertThat(chat.mute("self-ben", Instant.MAX)).succeedsWithin(WAIT);
+    }
+
+    @Test
+    void listsAndSignalsShowTitlesDisplayNamesAndMutes() {
+        PeerLinkClient host = connect("host");
+        Chat chat = host.chat();
+        Events events = new Events();
+        Instant until = Instant.now().plusSeconds(600).truncatedTo(ChronoUnit.SECONDS);
+        chat.watch(List.of(), events);
+        events.expect("catch up");
+
+        chat.setProfile("The Host", "", List.of(), false).join();
+        host.groupSettings()
+                .create("salon", GroupSettings.none().withTitle("Salon"))
+                .join();
+        connect("guest").joinGroup("salon").join();
+        chat.react(host.send(OutgoingMessage.text("salon", "hello")).id(), "+1").join();
+        chat.mute("salon", until).join();
+
+        events.expect("changed salon", "group salon", "mute salon");
+        Conversation salon = chat.conversations("", 1).join().items().get(0);
+        assertThat(salon.displayName()).isEqualTo("Salon");
+        assertThat(salon.mutedUntil()).contains(until);
+        assertThat(host.members("salon").join()).map(GroupMember::displayName).containsExactly("", "The Host");
+        assertThat(chat.profile("host").join()).map(Profile::listed).contains(false);
+        chat.unmute("salon").join();
+        assertThat(chat.conversations("", 1).join().items()).noneMatch(Conversation::muted);
+    }
+
+    @Test
+    void groupsAndQueuesHaveTheirOwnRetention() {
+        PeerLinkClient owner = connect("keeper");
+        Groups groups = owner.groupSettings();
+        WorkQueue queue = owner.queue("brief-jobs");
+        Duration hour = Duration.ofHours(1);
+
+        groups.create("brief", GroupSettings.none().withRetention(hour)).join();
+        queue.create(QueueOptions.defaults(), hour).join();
+
+        assertThat(groups.retention("brief").join()).contains(hour);
+        assertThat(queue.retention().join()).contains(hour);
+        assertThat(failureOf(queue.update(QueueUpdate.none().withRetention(Duration.ZERO))))
+                .isEqualTo(ErrorCode.BAD_RETENTION);
+        groups.update("brief", GroupSettings.none().withDefaultRetention()).join();
+        assertThat(groups.retention("brief").join().orElseThrow()).isGreaterThan(hour);
     }
 }
