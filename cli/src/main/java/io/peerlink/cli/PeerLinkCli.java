@@ -11,18 +11,22 @@ import io.peerlink.cli.command.cluster.DoctorCommand;
 import io.peerlink.cli.command.cluster.TopCommand;
 import io.peerlink.cli.command.peer.BlockCommand;
 import io.peerlink.cli.command.peer.CancelCommand;
+import io.peerlink.cli.command.peer.ChangesCommand;
 import io.peerlink.cli.command.peer.ConversationsCommand;
+import io.peerlink.cli.command.peer.EditCommand;
 import io.peerlink.cli.command.peer.EraseCommand;
 import io.peerlink.cli.command.peer.ExportCommand;
 import io.peerlink.cli.command.peer.GroupCommand;
 import io.peerlink.cli.command.peer.HistoryCommand;
 import io.peerlink.cli.command.peer.KeysCommand;
 import io.peerlink.cli.command.peer.ListenCommand;
+import io.peerlink.cli.command.peer.MuteCommand;
 import io.peerlink.cli.command.peer.PeersCommand;
 import io.peerlink.cli.command.peer.PendingCommand;
 import io.peerlink.cli.command.peer.PresenceCommand;
 import io.peerlink.cli.command.peer.ProfileCommand;
 import io.peerlink.cli.command.peer.QueueCommand;
+import io.peerlink.cli.command.peer.ReactCommand;
 import io.peerlink.cli.command.peer.ReadCommand;
 import io.peerlink.cli.command.peer.RegisterCommand;
 import io.peerlink.cli.command.peer.RequestCommand;
@@ -33,6 +37,8 @@ import io.peerlink.cli.command.peer.SendCommand;
 import io.peerlink.cli.command.peer.StatusCommand;
 import io.peerlink.cli.command.peer.TokenCommand;
 import io.peerlink.cli.command.peer.TraceCommand;
+import io.peerlink.cli.command.peer.UnmuteCommand;
+import io.peerlink.cli.command.peer.UnreactCommand;
 import io.peerlink.cli.command.peer.WebhookCommand;
 import io.peerlink.cli.demo.DemoCommand;
 import io.peerlink.cli.error.ExitCode;
@@ -105,6 +111,12 @@ public final class PeerLinkCli {
             WebhookCommand.class,
             CancelCommand.class,
             RetractCommand.class,
+            EditCommand.class,
+            ReactCommand.class,
+            UnreactCommand.class,
+            ChangesCommand.class,
+            MuteCommand.class,
+            UnmuteCommand.class,
             GroupCommand.class,
             QueueCommand.class,
             BlockCommand.class,

@@ -34,7 +34,12 @@ public final class ConversationName {
 
     /** Parses {@code CONVERSATION/SEQUENCE} for a call in which the routers resolve the name. A name alone is refused, because the newest message can change. */
     public static MessageId exactMessage(String typed) {
-        return MessageId.parse(typed.startsWith("#") ? typed.substring(1) : typed);
+        return MessageId.parse(unresolved(typed));
+    }
+
+    /** Returns a typed name for a call in which the routers resolve it. Unlike {@link #resolve}, this needs no permission to read the history. */
+    public static String unresolved(String typed) {
+        return typed.startsWith("#") ? typed.substring(1) : typed;
     }
 
     private static CompletableFuture<MessageId> newest(PeerLinkClient client, String conversation) {

@@ -5,8 +5,10 @@ import io.peerlink.client.HistoryMessage;
 import io.peerlink.client.IncomingMessage;
 import io.peerlink.client.Job;
 import io.peerlink.client.MessageId;
+import io.peerlink.client.Reaction;
 import io.peerlink.text.BodyCharset;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -27,7 +29,9 @@ record Envelope(
         Encryption encryption,
         int size,
         Optional<String> text,
-        boolean retracted) {
+        boolean retracted,
+        Optional<Instant> editedAt,
+        List<Reaction> reactions) {
 
     static Envelope of(IncomingMessage message) {
         byte[] body = message.body();
@@ -42,7 +46,9 @@ record Envelope(
                 message.encryption(),
                 body.length,
                 text(message.contentType(), body, message.encryption()),
-                false);
+                false,
+                message.editedAt(),
+                List.of());
     }
 
     static Envelope of(HistoryMessage message) {
@@ -58,7 +64,9 @@ record Envelope(
                 message.encryption(),
                 body.length,
                 text(message.contentType(), body, message.encryption()),
-                message.isRetracted());
+                message.isRetracted(),
+                message.editedAt(),
+                message.reactions());
     }
 
     static Envelope of(Job job) {
@@ -74,7 +82,9 @@ record Envelope(
                 Encryption.NONE,
                 body.length,
                 text(job.contentType(), body, Encryption.NONE),
-                false);
+                false,
+                Optional.empty(),
+                List.of());
     }
 
     private static Optional<String> text(String contentType, byte[] body, Encryption encryption) {

@@ -2,6 +2,7 @@ package io.peerlink.cli.mcp;
 
 import io.peerlink.client.Encryption;
 import io.peerlink.client.OutgoingMessage;
+import io.peerlink.client.Reaction;
 import java.util.List;
 
 /** Presents other parties' messages to an agent: marked as untrusted, and capped in size. */
@@ -37,7 +38,18 @@ final class MessageViews {
     /** Shows the body from the given code point on. */
     Fields view(Envelope message, int offset) {
         return view(message, offset, textMax)
-                .putIf(!message.headers().isEmpty(), "untrusted_headers", message.headers());
+                .putIf(!message.headers().isEmpty(), "untrusted_headers", message.headers())
+                .putIf(
+                        !message.reactions().isEmpty(),
+                        "reactions",
+                        message.reactions().stream().map(MessageViews::reaction).toList());
+    }
+
+    private static Fields reaction(Reaction reaction) {
+        return new Fields()
+                .put("untrusted_key", reaction.key())
+                .put("count", reaction.count())
+                .put("mine", reaction.mine());
     }
 
     Fields preview(Envelope message) {
@@ -50,7 +62,10 @@ final class MessageViews {
         for (int count = 0; count < messages.size(); count++) {
             Envelope message = messages.get(count);
             room -= Math.min(textMax, length(message.text().orElse("")))
-                    + message.headers().toString().length();
+                    + message.headers().toString().length()
+                    + message.reactions().stream()
+                            .mapToInt(reaction -> reaction.toString().length())
+                            .sum();
             if (room < 0) {
                 return Math.max(1, count);
             }
@@ -64,6 +79,7 @@ final class MessageViews {
                 .put("from", message.from())
                 .put("group", message.group())
                 .put("sent_at", message.sentAt())
+                .put("edited_at", message.editedAt())
                 .put("in_reply_to", message.inReplyTo())
                 .putIf(
                         !message.contentType().equals(OutgoingMessage.TEXT),

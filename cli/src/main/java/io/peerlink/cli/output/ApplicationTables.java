@@ -5,12 +5,17 @@ import io.peerlink.client.WebhookStatus;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 
 /** The tables for the settings of groups and for webhooks. JSON fields have the names that the HTTP API uses. */
 public final class ApplicationTables {
     private ApplicationTables() {}
 
-    public static Table groups(List<GroupInfo> groups) {
+    public static Table groups(List<GroupInfo> groups, OutputFormat format) {
+        return settings(groups).withLabel("title", groups, GroupInfo::title, format);
+    }
+
+    private static Table settings(List<GroupInfo> groups) {
         return new Table(
                 List.of("group", "private", "history", "announcements", "members", "role"),
                 groups.stream()
@@ -25,8 +30,11 @@ public final class ApplicationTables {
                         .toList());
     }
 
-    public static Table group(GroupInfo group, OutputFormat format) {
-        return groups(List.of(group)).asProperties(format);
+    public static Table group(GroupInfo group, Optional<Duration> retention, OutputFormat format) {
+        return settings(List.of(group))
+                .with("title", List.of(group), GroupInfo::title)
+                .withRetention(retention)
+                .asProperties(format);
     }
 
     public static Table webhook(WebhookStatus webhook, OutputFormat format) {
@@ -41,7 +49,8 @@ public final class ApplicationTables {
                                 "last_error",
                                 "last_error_at",
                                 "last_success_at",
-                                "next_attempt_at"),
+                                "next_attempt_at",
+                                "until"),
                         List.of(List.of(
                                 webhook.url(),
                                 webhook.notifyAfter().isPresent() ? "notify" : "deliver",
@@ -52,7 +61,8 @@ public final class ApplicationTables {
                                 Table.orNotKnown(webhook.lastError()),
                                 Table.orNotKnown(webhook.lastErrorAt()),
                                 Table.orNotKnown(webhook.lastSuccessAt()),
-                                Table.orNotKnown(webhook.nextAttemptAt()))))
+                                Table.orNotKnown(webhook.nextAttemptAt()),
+                                webhook.untilRead() ? "read" : "delivered")))
                 .asProperties(format);
     }
 }

@@ -8,6 +8,7 @@ import io.peerlink.client.MessageId;
 import io.peerlink.client.OutgoingMessage;
 import io.peerlink.text.BodyCharset;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.Map;
@@ -26,12 +27,13 @@ public record Body(
         Optional<String> base64,
         Map<String, String> headers,
         Optional<MessageId> inReplyTo,
-        boolean retracted) {
-    private static final Body RETRACTED =
-            new Body(OutgoingMessage.TEXT, "[retracted]", Optional.empty(), Map.of(), Optional.empty(), true);
+        boolean retracted,
+        Optional<Instant> editedAt) {
+    private static final Body RETRACTED = new Body(
+            OutgoingMessage.TEXT, "[retracted]", Optional.empty(), Map.of(), Optional.empty(), true, Optional.empty());
 
     Body(String contentType, String text, Optional<String> base64) {
-        this(contentType, text, base64, Map.of(), Optional.empty(), false);
+        this(contentType, text, base64, Map.of(), Optional.empty(), false, Optional.empty());
     }
 
     /** The text, unless it only describes binary data. */
@@ -51,13 +53,13 @@ public record Body(
         return headers.isEmpty() ? Optional.empty() : Optional.of(object);
     }
 
-    private Body with(Map<String, String> messageHeaders, Optional<MessageId> original) {
-        return new Body(contentType, text, base64, messageHeaders, original, false);
+    private Body with(Map<String, String> messageHeaders, Optional<MessageId> original, Optional<Instant> edited) {
+        return new Body(contentType, text, base64, messageHeaders, original, false, edited);
     }
 
     static Body of(IncomingMessage message) {
         return of(message.contentType(), message.encryption(), message.body(), message.text())
-                .with(message.headers(), message.inReplyTo());
+                .with(message.headers(), message.inReplyTo(), message.editedAt());
     }
 
     static Body of(HistoryMessage message) {
@@ -65,7 +67,7 @@ public record Body(
             return RETRACTED;
         }
         return of(message.contentType(), message.encryption(), message.body(), message.text())
-                .with(message.headers(), message.inReplyTo());
+                .with(message.headers(), message.inReplyTo(), message.editedAt());
     }
 
     static Body of(String contentType, Encryption encryption, byte[] bytes, String text) {

@@ -29,7 +29,11 @@ public final class ChatTables {
                             "last_message",
                             "read_up_to",
                             "unread",
-                            "unread_is_minimum"),
+                            "unread_is_minimum",
+                            "display_name",
+                            "revision",
+                            "muted",
+                            "muted_until"),
                     conversations.stream()
                             .map(chat -> List.<Object>of(
                                     chat.id(),
@@ -39,18 +43,31 @@ public final class ChatTables {
                                     Table.orNotKnown(chat.lastMessage().map(ChatTables::message)),
                                     chat.readUpTo(),
                                     chat.unread(),
-                                    chat.unreadIsMinimum()))
+                                    chat.unreadIsMinimum(),
+                                    chat.displayName(),
+                                    chat.revision().isEmpty() ? Table.NOT_KNOWN : chat.revision(),
+                                    chat.muted(),
+                                    Table.orNotKnown(chat.mutedUntil())))
                             .toList());
         }
         return new Table(
-                List.of("name", "unread", "active_at", "last_message"),
-                conversations.stream()
-                        .map(chat -> List.<Object>of(
-                                (chat.group() ? "#" : "") + chat.name(),
-                                chat.unread() + (chat.unreadIsMinimum() ? "+" : ""),
-                                chat.activeAt(),
-                                Table.orNotKnown(chat.lastMessage().map(ChatTables::message))))
-                        .toList());
+                        List.of("name", "unread", "active_at"),
+                        conversations.stream()
+                                .map(chat -> List.<Object>of(
+                                        (chat.group() ? "#" : "") + chat.name(),
+                                        chat.unread() + (chat.unreadIsMinimum() ? "+" : ""),
+                                        chat.activeAt()))
+                                .toList())
+                .withLabel("display_name", conversations, Conversation::displayName, format)
+                .withLabel(
+                        "muted",
+                        conversations,
+                        chat -> chat.mutedUntil().map(end -> "until " + end).orElse(chat.muted() ? "yes" : ""),
+                        format)
+                .with(
+                        "last_message",
+                        conversations,
+                        chat -> Table.orNotKnown(chat.lastMessage().map(ChatTables::message)));
     }
 
     private static Table.Cell message(HistoryMessage message) {
@@ -103,7 +120,7 @@ public final class ChatTables {
         List<String> columns = new ArrayList<>(PROFILE);
         columns.addAll(List.of("listed", "presence_hidden"));
         List<Object> row = new ArrayList<>(fields(profile.orElseGet(() -> new Profile(peer, "", "", List.of()))));
-        row.addAll(List.of(profile.isPresent(), hidden));
+        row.addAll(List.of(profile.filter(Profile::listed).isPresent(), hidden));
         return new Table(columns, List.of(row)).asProperties(format);
     }
 

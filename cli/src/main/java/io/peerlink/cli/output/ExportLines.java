@@ -1,6 +1,7 @@
 package io.peerlink.cli.output;
 
 import com.google.gson.JsonObject;
+import io.peerlink.client.Conversation;
 import io.peerlink.client.GroupInvitation;
 import io.peerlink.client.GroupMember;
 import io.peerlink.client.HistoryMessage;
@@ -73,6 +74,14 @@ public final class ExportLines {
                         List.of("first_id", "id", "peer", "reason"),
                         List.of(List.of(
                                 reason.first().toString(), reason.last().toString(), reason.author(), reason.text()))));
+    }
+
+    public void reactions(OwnData.Reactions own) {
+        own.keys().forEach(key -> write(EventType.REACTED, Printer.json(ChatEvents.reacted(own.message(), key))));
+    }
+
+    public void mute(Conversation conversation) {
+        write(EventType.MUTED, Printer.json(ChatEvents.muted(conversation.id(), conversation.mutedUntil())));
     }
 
     public void message(HistoryMessage message) {

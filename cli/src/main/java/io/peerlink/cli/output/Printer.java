@@ -203,6 +203,7 @@ public final class Printer {
             if (received.body().retracted()) {
                 object.addProperty("retracted", true);
             }
+            received.body().editedAt().ifPresent(at -> object.addProperty("edited_at", at.toString()));
             received.body().headersAsJson().ifPresent(headers -> object.add("headers", headers));
             received.body().inReplyTo().ifPresent(id -> object.addProperty("in_reply_to", id.toString()));
             object.addProperty("content_type", received.body().contentType());

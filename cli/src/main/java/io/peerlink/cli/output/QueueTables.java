@@ -9,10 +9,12 @@ import io.peerlink.client.JobStatus;
 import io.peerlink.client.QueueInfo;
 import io.peerlink.client.QueueOptions;
 import io.peerlink.client.QueuedJob;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 
 /** The layouts of queues, dead letters and jobs. JSON fields have the names that the HTTP API uses. */
 public final class QueueTables {
@@ -57,8 +59,10 @@ public final class QueueTables {
     }
 
     /** The settings and counts of one queue. */
-    public static Table info(QueueInfo queue, OutputFormat format) {
-        return new Table(FIELDS, List.of(fields(queue))).asProperties(format);
+    public static Table info(QueueInfo queue, Optional<Duration> retention, OutputFormat format) {
+        return new Table(FIELDS, List.of(fields(queue)))
+                .withRetention(retention)
+                .asProperties(format);
     }
 
     private static List<Object> fields(QueueInfo queue) {

@@ -1,9 +1,7 @@
 package io.peerlink.cli.output;
 
-import io.peerlink.client.Encryption;
 import io.peerlink.client.GroupInvitation;
 import io.peerlink.client.GroupMember;
-import io.peerlink.client.HistoryPage;
 import io.peerlink.client.JobStatus;
 import io.peerlink.client.MessageStatus;
 import io.peerlink.client.PeerKeys;
@@ -100,44 +98,6 @@ public final class ResultTables {
                         .toList());
     }
 
-    /**
-     * Returns one row per message, oldest first. The encryption column appears if any message is sealed. The plain format always has it,
-     * because it has no header to distinguish that column from the text.
-     */
-    public static Table history(HistoryPage page, OutputFormat format) {
-        boolean sealed = format == OutputFormat.PLAIN
-                || page.messages().stream().anyMatch(message -> message.encryption() != Encryption.NONE);
-        boolean json = format == OutputFormat.JSON;
-        List<String> columns = new ArrayList<>(List.of("id", "sent_at", "sender"));
-        if (sealed) {
-            columns.add("encryption");
-        }
-        columns.addAll(
-                json
-                        ? List.of("content_type", "text", "body_base64", "headers", "in_reply_to", "retracted")
-                        : List.of("text"));
-        return new Table(
-                columns,
-                page.messages().stream()
-                        .map(message -> {
-                            List<Object> row =
-                                    new ArrayList<>(List.of(message.id().toString(), message.sentAt(), message.from()));
-                            if (sealed) {
-                                row.add(message.encryption().name());
-                            }
-                            Body body = Body.of(message);
-                            row.addAll(values(body, json));
-                            if (json) {
-                                row.addAll(List.of(
-                                        body.headersAsJson(),
-                                        body.inReplyTo(),
-                                        body.retracted() ? true : Optional.empty()));
-                            }
-                            return row;
-                        })
-                        .toList());
-    }
-
     static List<Object> values(Body body, boolean json) {
         return json ? List.of(body.contentType(), body.exactText(), body.base64()) : List.of(body.text());
     }
@@ -167,15 +127,16 @@ public final class ResultTables {
     }
 
     /** One row per member. */
-    public static Table members(List<GroupMember> members) {
+    public static Table members(List<GroupMember> members, OutputFormat format) {
         return new Table(
-                List.of("peer", "since", "role"),
-                members.stream()
-                        .map(member -> List.<Object>of(
-                                member.peer(),
-                                member.since(),
-                                member.role().name().toLowerCase(Locale.ROOT)))
-                        .toList());
+                        List.of("peer", "since", "role"),
+                        members.stream()
+                                .map(member -> List.<Object>of(
+                                        member.peer(),
+                                        member.since(),
+                                        member.role().name().toLowerCase(Locale.ROOT)))
+                                .toList())
+                .withLabel("display_name", members, GroupMember::displayName, format);
     }
 
     /** One row per invitation. */

@@ -4,11 +4,14 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonNull;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * A table of results.
@@ -43,6 +46,28 @@ public record Table(List<String> columns, List<List<Object>> rows) {
                                 .mapToObj(i -> List.<Object>of(
                                         columns.get(i), rows.get(0).get(i)))
                                 .toList());
+    }
+
+    /** Returns a copy with a further column, whose values come from one item per row. */
+    <T> Table with(String column, List<T> items, Function<T, Object> value) {
+        return new Table(
+                Stream.concat(columns.stream(), Stream.of(column)).toList(),
+                IntStream.range(0, rows.size())
+                        .mapToObj(i -> Stream.concat(rows.get(i).stream(), Stream.of(value.apply(items.get(i))))
+                                .toList())
+                        .toList());
+    }
+
+    /** Adds a column of optional text: always in JSON, in a table if a row has some, and never in plain lines, which scripts split by position. */
+    <T> Table withLabel(String column, List<T> items, Function<T, String> label, OutputFormat format) {
+        boolean shown = format == OutputFormat.JSON
+                || (format == OutputFormat.TABLE && !items.stream().map(label).allMatch(String::isEmpty));
+        return shown ? with(column, items, label::apply) : this;
+    }
+
+    /** Adds the retention of a group or a queue to its one row. */
+    Table withRetention(Optional<Duration> retention) {
+        return with("retention_ms", List.of(retention), time -> orNotKnown(time.map(Duration::toMillis)));
     }
 
     /** Returns the value, or {@link #NOT_KNOWN}. */

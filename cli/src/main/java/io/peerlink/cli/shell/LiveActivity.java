@@ -9,12 +9,12 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.Consumer;
 
-/** Shows who is typing, and what this peer sends from its other devices. The client calls it on one thread at a time. */
+/** Shows who is typing, where messages changed, and what this peer sends from its other devices. The client calls it on one thread at a time. */
 final class LiveActivity implements ChatListener {
-    /** A peer that keeps typing repeats its signal, which is shown again only after this pause. */
-    private static final Duration TYPING_PAUSE = Duration.ofSeconds(10);
+    /** A signal that repeats, as while a peer keeps typing, is shown again only after this pause. */
+    private static final Duration PAUSE = Duration.ofSeconds(10);
 
-    private static final int TYPISTS_MAX = 1_000;
+    private static final int REMEMBERED_MAX = 1_000;
 
     private final String ownName;
     private final Consumer<String> lines;
@@ -29,29 +29,43 @@ final class LiveActivity implements ChatListener {
     @Override
     public void onTyping(String conversation, String peer, boolean typing) {
         String line = peer + " is typing" + (conversation.contains("~") ? "" : " in " + conversation);
-        Long previous = lastSignalNanos.remove(line);
-        if (!typing) {
-            return;
+        if (typing) {
+            showAfterPause(line);
+        } else {
+            lastSignalNanos.remove(line);
         }
+    }
+
+    @Override
+    public void onChanged(String conversation) {
+        showAfterPause("A message changed; see HISTORY " + name(conversation));
+    }
+
+    private void showAfterPause(String line) {
+        Long previous = lastSignalNanos.remove(line);
         long now = System.nanoTime();
         lastSignalNanos.put(line, now);
-        if (lastSignalNanos.size() > TYPISTS_MAX) {
+        if (lastSignalNanos.size() > REMEMBERED_MAX) {
             lastSignalNanos.remove(lastSignalNanos.keySet().iterator().next());
         }
-        if (previous == null || now - previous > TYPING_PAUSE.toNanos()) {
+        if (previous == null || now - previous > PAUSE.toNanos()) {
             lines.accept(line);
         }
     }
 
     @Override
     public void onSent(HistoryMessage message) {
-        String to = Arrays.stream(message.id().conversation().split("~", -1))
-                .filter(name -> !name.equals(ownName))
-                .findFirst()
-                .orElse(ownName);
+        String to = name(message.id().conversation());
         String text = message.encryption().isReadable()
                 ? OutputEvent.Received.of(message).body().text()
                 : "[sealed, not opened]";
         lines.accept("Sent to " + to + " from another device : " + text);
+    }
+
+    private String name(String conversation) {
+        return Arrays.stream(conversation.split("~", -1))
+                .filter(name -> !name.equals(ownName))
+                .findFirst()
+                .orElse(ownName);
     }
 }

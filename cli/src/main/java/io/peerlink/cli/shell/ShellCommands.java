@@ -1,10 +1,13 @@
 package io.peerlink.cli.shell;
 
+import io.peerlink.cli.connect.ConversationName;
 import io.peerlink.cli.connect.History;
 import io.peerlink.cli.error.CliException;
 import io.peerlink.cli.error.ExitCode;
+import io.peerlink.cli.output.ChatEvents;
 import io.peerlink.cli.output.ChatTables;
 import io.peerlink.cli.output.EventType;
+import io.peerlink.cli.output.HistoryTables;
 import io.peerlink.cli.output.OutputEvent;
 import io.peerlink.cli.output.Printer;
 import io.peerlink.cli.output.QueueTables;
@@ -118,6 +121,45 @@ final class ShellCommands {
         noteMore(page, "conversations");
     }
 
+    @Command(name = "EDIT", header = "Replace the text of your message.")
+    void edit(@Parameters(paramLabel = "ID") String id, @Parameters(paramLabel = "TEXT") String text) {
+        if (session.isEncrypting()) {
+            throw new CliException(
+                    ExitCode.USAGE, "USAGE", "an edit cannot be encrypted, so nothing was sent", "send a new message");
+        }
+        MessageId message = ConversationName.exactMessage(id);
+        session.query(client -> client.chat().edit(message, text));
+        printer.print(ChatEvents.edited(message));
+    }
+
+    @Command(name = "REACT", header = "Add a reaction (never encrypted).")
+    void react(@Parameters(paramLabel = "ID") String id, @Parameters(paramLabel = "KEY") String key) {
+        MessageId message = ConversationName.exactMessage(id);
+        session.query(client -> client.chat().react(message, key));
+        printer.print(ChatEvents.reacted(message, key));
+    }
+
+    @Command(name = "UNREACT", header = "Remove your reaction.")
+    void unreact(@Parameters(paramLabel = "ID") String id, @Parameters(paramLabel = "KEY") String key) {
+        MessageId message = ConversationName.exactMessage(id);
+        session.query(client -> client.chat().unreact(message, key));
+        printer.print(ChatEvents.unreacted(message, key));
+    }
+
+    @Command(name = "MUTE", header = "Stop a conversation's push notifications.")
+    void mute(@Parameters(paramLabel = "PEER|GROUP") String name) {
+        String conversation = ConversationName.unresolved(name);
+        session.query(client -> client.chat().mute(conversation));
+        printer.print(ChatEvents.muted(conversation, Optional.empty()));
+    }
+
+    @Command(name = "UNMUTE", header = "End a mute.")
+    void unmute(@Parameters(paramLabel = "PEER|GROUP") String name) {
+        String conversation = ConversationName.unresolved(name);
+        session.query(client -> client.chat().unmute(conversation));
+        printer.print(ChatEvents.unmuted(conversation));
+    }
+
     @Command(name = "PRESENCE", header = "Show whether peers are online.")
     void presence(@Parameters(arity = "1..*", paramLabel = "PEER") List<String> peers) {
         printer.print(ChatTables.presence(session.query(client -> client.chat().presence(peers))));
@@ -150,8 +192,10 @@ final class ShellCommands {
 
     @Command(name = "QUEUE_INFO", header = "Show a queue's settings and counts.")
     void queueInfo(@Parameters(paramLabel = "QUEUE") String queue) {
-        printer.print(
-                QueueTables.info(session.query(client -> client.queue(queue).info()), printer.format()));
+        printer.print(QueueTables.info(
+                session.query(client -> client.queue(queue).info()),
+                session.query(client -> client.queue(queue).retention()),
+                printer.format()));
     }
 
     @Command(name = "DEAD_LETTERS", header = "List a queue's oldest dead letters.")
@@ -314,8 +358,11 @@ final class ShellCommands {
             @Parameters(index = "0", paramLabel = "PEER|GROUP") String name,
             @Parameters(index = "1", arity = "0..1", paramLabel = "N", defaultValue = HISTORY_LIMIT) int limit) {
         String conversation = session.conversation(name);
-        printer.print(ResultTables.history(
-                session.query(client -> History.latest(client, conversation, 0, limit)), printer.format()));
+        printer.print(HistoryTables.messages(
+                session.query(client -> History.latest(client, conversation, 0, limit))
+                        .messages(),
+                printer.format(),
+                false));
     }
 
     @Command(name = "GROUPS", header = "List your groups.")
@@ -327,7 +374,7 @@ final class ShellCommands {
 
     @Command(name = "MEMBERS", header = "List the members of a group.")
     void members(@Parameters(paramLabel = "GROUP") String group) {
-        printer.print(ResultTables.members(session.query(client -> client.members(group))));
+        printer.print(ResultTables.members(session.query(client -> client.members(group)), printer.format()));
     }
 
     @Command(name = "READ", header = "Mark a conversation or message as read.")

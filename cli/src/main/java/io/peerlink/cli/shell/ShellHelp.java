@@ -19,7 +19,7 @@ final class ShellHelp {
             new Subject("Session", "REGISTER", "HELP", "QUIT"),
             new Subject("Messages", "SEND_MSG", "STATUS", "PENDING", "HISTORY", "READ"),
             new Subject("Requests", "REQUEST", "REPLY"),
-            new Subject("Chat", "CONVERSATIONS", "PRESENCE", "PEERS"),
+            new Subject("Chat", "CONVERSATIONS", "PRESENCE", "PEERS", "EDIT", "REACT", "UNREACT", "MUTE", "UNMUTE"),
             new Subject("Queues", "CREATE_QUEUE", "JOIN_QUEUE", "QUEUES", "QUEUE_INFO", "DEAD_LETTERS"),
             new Subject(
                     "Groups",

@@ -7,7 +7,8 @@ import java.util.Set;
 
 /** Splits a shell line into words. A message text is kept verbatim, including its quotes and spaces. */
 final class ShellLine {
-    private static final Set<String> WITH_TEXT = Set.of("SEND_MSG", "SEND", "REQUEST", "REPLY");
+    private static final Set<String> WITH_TEXT =
+            Set.of("SEND_MSG", "SEND", "REQUEST", "REPLY", "EDIT", "REACT", "UNREACT");
 
     private ShellLine() {}
 

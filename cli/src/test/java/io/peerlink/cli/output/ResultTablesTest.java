@@ -2,6 +2,8 @@ package io.peerlink.cli.output;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.peerlink.client.GroupMember;
+import io.peerlink.client.GroupRole;
 import io.peerlink.client.MessageId;
 import io.peerlink.client.MessageStatus;
 import io.peerlink.client.MessageStatus.RecipientStatus;
@@ -66,5 +68,15 @@ final class ResultTablesTest {
                         List.of(SENT, "sent", "alice", "log index 17, term 4"),
                         List.of(FIRST, "delivered", "ben", ""),
                         List.of(END, "expired", "ann", ""));
+    }
+
+    @Test
+    void displayNamesLeavePlainLinesUnchanged() {
+        List<GroupMember> members = List.of(new GroupMember("ann", Instant.EPOCH, GroupRole.OWNER, "Ann\u202e"));
+
+        assertThat(ResultTables.members(members, OutputFormat.PLAIN).columns())
+                .containsExactly("peer", "since", "role");
+        assertThat(ResultTables.members(members, OutputFormat.TABLE).aligned().get(1))
+                .endsWith("Ann\ufffd");
     }
 }

@@ -103,4 +103,34 @@ final class ChatCommandIT {
                     .anyMatch(line -> line.endsWith(" sam tia 1 \"exit status 65\" dishes"));
         }
     }
+
+    @Test
+    @Tag("long")
+    void editsReactsMutesAndExports() {
+        Terminal cli = new Terminal(CLUSTER, data).register("eve");
+        cli.run("eve group create club --retention 1h --title", "The \u202eClub");
+        cli.run("eve send club helo");
+        String revision = cli.json("eve changes club").get("revision").getAsString();
+
+        assertThat(cli.run("eve edit club/1 hello")).containsExactly("Edited club/1");
+        cli.run("eve react club/1", "a\u202e");
+        cli.run("eve mute club --for 1h");
+        assertThat(cli.run("eve profile set --no-listed")).containsExactly("Unlisted eve");
+        try (ShellProcess shell = cli.start("eve shell --activity")) {
+            shell.type("REACT club/1 -1", "Reacted to club/1 with -1");
+            shell.awaitLine("A message changed; see HISTORY club");
+            shell.type("ENCRYPT on").type("EDIT club/1 secret");
+            assertThat(Terminal.finish(shell, 2).output()).anyMatch(line -> line.contains("cannot be encrypted"));
+        }
+
+        assertThat(cli.run("eve history club --after 0").get(0)).matches("club/1 \\S+ eve NONE hello");
+        assertThat(cli.run("eve changes club --since", revision).get(0)).endsWith("Z a\ufffd=1,-1=1 - hello");
+        assertThat(cli.run("eve group info club")).contains("title The \ufffdClub", "retention_ms 3600000");
+        assertThat(String.join("\n", cli.run("eve export")))
+                .contains(
+                        "\"listed\":false",
+                        "\"edited_at\":",
+                        "{\"type\":\"muted\",\"conversation\":\"club\",\"until\":",
+                        "{\"type\":\"reacted\",\"id\":\"club/1\",\"key\":\"-1\"}");
+    }
 }

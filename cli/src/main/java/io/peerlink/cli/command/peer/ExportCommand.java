@@ -2,6 +2,7 @@ package io.peerlink.cli.command.peer;
 
 import io.peerlink.cli.output.ExportLines;
 import io.peerlink.cli.output.StandardStreams;
+import io.peerlink.client.Conversation;
 import io.peerlink.client.ErrorCode;
 import io.peerlink.client.GroupMember;
 import io.peerlink.client.HistoryMessage;
@@ -30,9 +31,9 @@ import picocli.CommandLine.Spec;
         header = "Write your profile, memberships, schedules and history as JSON lines.",
         description = {
             "Each line has a type: profile, membership, blocked, invitation, token, webhook, scheduled, message,",
-            "schedule_failed or failure_reason. A conversation's messages are written newest first. The history covers",
-            "your direct conversations, your current groups, and what you sent to queues and to groups that you have",
-            "left. Sealed messages are decrypted if this machine has the key.%n",
+            "muted, reacted, schedule_failed or failure_reason. A conversation's messages are written newest first.",
+            "The history covers your direct conversations, your current groups, and what you sent to queues and to",
+            "groups that you have left. Sealed messages are decrypted if this machine has the key.%n",
             "  peerlink --id alice export > alice.jsonl"
         })
 public final class ExportCommand implements Callable<Integer> {
@@ -71,8 +72,13 @@ public final class ExportCommand implements Callable<Integer> {
         forEach(task, cursor -> client.schedules().list("", cursor, PAGE_SIZE), out::scheduled);
         // A conversation that becomes active moves to the first page, so the list is read before the slow histories.
         Set<String> conversations = new LinkedHashSet<>();
-        forEach(task, cursor -> client.chat().conversations(cursor, PAGE_SIZE), chat -> conversations.add(chat.id()));
-        task.await(client.chat().conversations("", PAGE_SIZE)).items().forEach(chat -> conversations.add(chat.id()));
+        Consumer<Conversation> listed = chat -> {
+            if (conversations.add(chat.id()) && chat.muted()) {
+                out.mute(chat);
+            }
+        };
+        forEach(task, cursor -> client.chat().conversations(cursor, PAGE_SIZE), listed);
+        task.await(client.chat().conversations("", PAGE_SIZE)).items().forEach(listed);
         for (String conversation : conversations) {
             history(task, conversation, out::message);
         }
@@ -88,6 +94,7 @@ public final class ExportCommand implements Callable<Integer> {
             }
         }
         if (upgraded) {
+            forEach(task, cursor -> client.ownData().reactions(cursor, PAGE_SIZE), out::reactions);
             forEach(task, cursor -> client.schedules().listFailed("", cursor, PAGE_SIZE), out::failedSchedule);
             for (String conversation : conversations) {
                 forEach(task, cursor -> client.ownData().failureReasons(conversation, cursor, PAGE_SIZE), out::reason);

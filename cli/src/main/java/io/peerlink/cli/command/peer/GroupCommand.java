@@ -9,8 +9,10 @@ import io.peerlink.client.GroupInfo;
 import io.peerlink.client.GroupRole;
 import io.peerlink.client.GroupSettings;
 import io.peerlink.client.ManagedGroup;
+import java.time.Duration;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -49,9 +51,14 @@ public final class GroupCommand implements Runnable {
                             description = "shared lets members read messages from before they joined")
                     History history,
             @Option(names = "--announcements", description = "peers join as readers, and only admins see the members")
-                    boolean announcements)
+                    boolean announcements,
+            @Option(names = "--title", paramLabel = "TEXT", defaultValue = "", description = "up to 100 characters")
+                    String title,
+            @Mixin RetentionOption retention)
             throws Exception {
-        GroupSettings settings = GroupSettings.none()
+        GroupSettings settings = retention
+                .applyTo(GroupSettings.none())
+                .withTitle(title)
                 .withPrivate(closed)
                 .withSharedHistory(history == History.SHARED)
                 .withAnnouncements(announcements);
@@ -74,16 +81,20 @@ public final class GroupCommand implements Runnable {
                             names = "--announcements",
                             negatable = true,
                             description = "peers join as readers, and only admins see the members")
-                    @Nullable Boolean announcements)
+                    @Nullable Boolean announcements,
+            @Option(names = "--title", paramLabel = "TEXT", description = "up to 100 characters; empty removes it")
+                    @Nullable String title,
+            @Mixin RetentionOption retention)
             throws Exception {
-        if (closed == null && history == null && announcements == null) {
+        if (closed == null && history == null && announcements == null && title == null && !retention.isGiven()) {
             throw new ParameterException(
                     spec().commandLine(), "update needs a setting; see peerlink group update --help");
         }
         GroupSettings access =
                 closed == null ? GroupSettings.none() : GroupSettings.none().withPrivate(closed);
         GroupSettings shared = history == null ? access : access.withSharedHistory(history == History.SHARED);
-        GroupSettings settings = announcements == null ? shared : shared.withAnnouncements(announcements);
+        GroupSettings roles = announcements == null ? shared : shared.withAnnouncements(announcements);
+        GroupSettings settings = retention.applyTo(title == null ? roles : roles.withTitle(title));
         return PeerTask.run(
                 spec(), task -> print(task, task.client().groupSettings().update(group, settings)));
     }
@@ -95,14 +106,21 @@ public final class GroupCommand implements Runnable {
     }
 
     private static void print(PeerTask task, CompletableFuture<GroupInfo> group) throws InterruptedException {
+        GroupInfo info = task.await(group);
+        Optional<Duration> retention = task.await(task.client().groupSettings().retention(info.name()));
         task.printer()
-                .print(ApplicationTables.group(task.await(group), task.printer().format()));
+                .print(ApplicationTables.group(info, retention, task.printer().format()));
     }
 
     @Command(name = "public", header = "List the groups that any peer can join.")
     int listPublic(@Mixin ListOptions list) throws Exception {
         return PeerTask.run(
-                spec(), task -> list.print(task, task.client().groupSettings()::listPublic, ApplicationTables::groups));
+                spec(),
+                task -> list.print(
+                        task,
+                        task.client().groupSettings()::listPublic,
+                        groups ->
+                                ApplicationTables.groups(groups, task.printer().format())));
     }
 
     @Command(header = "Join a group and receive its future messages.")
@@ -131,7 +149,10 @@ public final class GroupCommand implements Runnable {
     @Command(header = "List the members of one of your groups.")
     int members(@Parameters(paramLabel = "GROUP") String group) throws Exception {
         return PeerTask.run(spec(), task -> {
-            task.printer().print(ResultTables.members(task.await(task.client().members(group))));
+            task.printer()
+                    .print(ResultTables.members(
+                            task.await(task.client().members(group)),
+                            task.printer().format()));
         });
     }
 

@@ -2,7 +2,11 @@ package io.peerlink.cli.command.peer;
 
 import io.peerlink.cli.connect.ConversationName;
 import io.peerlink.cli.connect.History;
-import io.peerlink.cli.output.ResultTables;
+import io.peerlink.cli.output.HistoryTables;
+import io.peerlink.client.HistoryMessage;
+import io.peerlink.client.MessageId;
+import io.peerlink.client.Timeline;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -18,11 +22,22 @@ public final class HistoryCommand implements Callable<Integer> {
     @Spec
     private @Nullable CommandSpec spec;
 
-    @Parameters(paramLabel = "PEER|GROUP", description = "a name, '#GROUP', or a pair such as alice~bob")
+    @Parameters(
+            paramLabel = "PEER|GROUP|ID",
+            description = "a name, '#GROUP', a pair such as alice~bob, or one message, such as bob/17")
     private String name = "";
 
     @Option(names = "--before", paramLabel = "SEQUENCE", description = "only messages below this sequence")
     private long before;
+
+    @Option(names = "--after", paramLabel = "SEQUENCE", description = "the oldest messages above this sequence")
+    private @Nullable Long after;
+
+    @Option(
+            names = "--details",
+            description =
+                    "count the recipients of your messages by state; plain lines also get edit times and reactions")
+    private boolean details;
 
     @Option(
             names = {"-n", "--limit"},
@@ -33,10 +48,40 @@ public final class HistoryCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws Exception {
-        return PeerTask.run(Objects.requireNonNull(spec), PeerTask.opening(true), task -> {
-            String conversation = task.await(ConversationName.resolve(task.client(), name));
-            var page = task.await(History.latest(task.client(), conversation, before, limit));
-            task.printer().print(ResultTables.history(page, task.printer().format()));
-        });
+        if (name.contains("/") && (after != null || before != 0)) {
+            throw new IllegalArgumentException("a message id takes neither --after nor --before");
+        }
+        if (before < 0) {
+            throw new IllegalArgumentException("--before must not be negative: " + before);
+        }
+        return PeerTask.run(
+                Objects.requireNonNull(spec),
+                PeerTask.opening(true),
+                task -> task.printer()
+                        .print(HistoryTables.messages(read(task), task.printer().format(), details)));
+    }
+
+    private List<HistoryMessage> read(PeerTask task) throws InterruptedException {
+        if (name.contains("/")) {
+            MessageId id = ConversationName.exactMessage(name);
+            return List.of(task.await(timeline(task, id.conversation()).message(id.sequence())));
+        }
+        String conversation = task.await(ConversationName.resolve(task.client(), name));
+        if (after != null) {
+            return task.await(History.after(timeline(task, conversation), after, limit)).stream()
+                    .filter(message -> before == 0 || message.id().sequence() < before)
+                    .toList();
+        }
+        // Older routers serve no timeline.
+        return task.await(
+                        details
+                                ? History.latest(timeline(task, conversation), before, limit)
+                                : History.latest(task.client(), conversation, before, limit))
+                .messages();
+    }
+
+    private Timeline timeline(PeerTask task, String conversation) {
+        Timeline timeline = task.client().chat().timeline(conversation);
+        return details ? timeline.withStates() : timeline;
     }
 }

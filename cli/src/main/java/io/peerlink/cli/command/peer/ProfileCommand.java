@@ -53,7 +53,7 @@ public final class ProfileCommand implements Callable<Integer> {
         });
     }
 
-    @Command(header = "List yourself in the directory, replacing your previous profile.")
+    @Command(header = "Replace your profile. A new one is listed in the directory.")
     int set(
             @Option(
                             names = "--display-name",
@@ -67,10 +67,26 @@ public final class ProfileCommand implements Callable<Integer> {
                             defaultValue = "",
                             description = "up to 1000 characters")
                     String description,
-            @Option(names = "--tag", paramLabel = "TAG", split = ",", description = "up to 16 tags") @Nullable List<String> tags)
+            @Option(names = "--tag", paramLabel = "TAG", split = ",", description = "up to 16 tags") @Nullable List<String> tags,
+            @Option(
+                            names = "--listed",
+                            negatable = true,
+                            description = "whether searches find the profile (default: unchanged)")
+                    @Nullable Boolean listed)
             throws Exception {
-        return change(
-                EventType.LISTED, chat -> chat.setProfile(displayName, description, tags == null ? List.of() : tags));
+        List<String> given = tags == null ? List.of() : tags;
+        return PeerTask.run(Objects.requireNonNull(spec), task -> {
+            Chat chat = task.client().chat();
+            String name = task.client().name();
+            task.await(
+                    listed == null
+                            ? chat.setProfile(displayName, description, given)
+                            : chat.setProfile(displayName, description, given, listed));
+            boolean found = listed != null
+                    ? listed
+                    : task.await(chat.profile(name)).map(Profile::listed).orElse(false);
+            task.printer().print(new OutputEvent.Changed(found ? EventType.LISTED : EventType.UNLISTED, name, ""));
+        });
     }
 
     @Command(header = "Remove yourself from the directory.")

@@ -67,7 +67,8 @@ public final class QueueCommand implements Runnable {
                             paramLabel = "TIME",
                             description = "the delay after the first failed attempt, which then doubles (default: 1s)")
                     @Nullable Duration backoff,
-            @Option(names = "--private", description = "only invited peers may join") boolean closed)
+            @Option(names = "--private", description = "only invited peers may join") boolean closed,
+            @Mixin RetentionOption retention)
             throws Exception {
         QueueOptions defaults = QueueOptions.defaults();
         QueueOptions options = new QueueOptions(
@@ -77,7 +78,8 @@ public final class QueueCommand implements Runnable {
                 closed);
         return PeerTask.run(spec(), task -> {
             WorkQueue queue = task.client().queue(name);
-            task.await(queue.create(options));
+            task.await(
+                    retention.time().map(time -> queue.create(options, time)).orElseGet(() -> queue.create(options)));
             task.printer().print(new OutputEvent.QueueCreated(queue.name()));
         });
     }
@@ -117,6 +119,7 @@ public final class QueueCommand implements Runnable {
                 task -> task.printer()
                         .print(QueueTables.info(
                                 task.await(task.client().queue(name).info()),
+                                task.await(task.client().queue(name).retention()),
                                 task.printer().format())));
     }
 
@@ -131,12 +134,14 @@ public final class QueueCommand implements Runnable {
             @Option(names = "--lease", paramLabel = "TIME", description = "how long an unresponsive worker keeps a job")
                     @Nullable Duration lease,
             @Option(names = "--backoff", paramLabel = "TIME", description = "the delay after the first failed attempt")
-                    @Nullable Duration backoff)
+                    @Nullable Duration backoff,
+            @Mixin RetentionOption retention)
             throws Exception {
-        if (maxAttempts == null && lease == null && backoff == null) {
-            throw new IllegalArgumentException("nothing to change; give --max-attempts, --lease or --backoff");
+        if (maxAttempts == null && lease == null && backoff == null && !retention.isGiven()) {
+            throw new IllegalArgumentException(
+                    "nothing to change; give --max-attempts, --lease, --backoff or --retention");
         }
-        QueueUpdate update = QueueUpdate.none();
+        QueueUpdate update = retention.applyTo(QueueUpdate.none());
         update = maxAttempts == null ? update : update.withMaxAttempts(maxAttempts);
         update = lease == null ? update : update.withLease(lease);
         return apply(EventType.UPDATED, name, backoff == null ? update : update.withBackoff(backoff));

@@ -40,6 +40,11 @@ public final class WebhookCommand implements Runnable {
         NOTIFY
     }
 
+    enum Until {
+        DELIVERED,
+        READ
+    }
+
     /** Selects the peer's own webhook or an issuer's. */
     static final class Selection {
         @Option(
@@ -68,26 +73,36 @@ public final class WebhookCommand implements Runnable {
                             names = "--mode",
                             paramLabel = "MODE",
                             description =
-                                    "deliver posts each inbox item, and notify reports unconfirmed messages (default: deliver, or notify with --after or --issuer)")
+                                    "deliver posts each inbox item, and notify reports unconfirmed messages (default: deliver, or notify with --after, --until or --issuer)")
                     @Nullable Mode mode,
             @Option(
                             names = "--after",
                             paramLabel = "TIME",
                             description = "how long a message must be unconfirmed (default: 30s)")
                     @Nullable Duration after,
+            @Option(
+                            names = "--until",
+                            paramLabel = "delivered|read",
+                            description = "read also reports confirmed messages that stay unread (default: delivered)")
+                    @Nullable Until until,
             @Mixin Selection selection)
             throws Exception {
-        if (mode == Mode.DELIVER && after != null) {
-            throw new ParameterException(spec().commandLine(), "--after needs --mode notify");
+        if (mode == Mode.DELIVER && (after != null || until != null)) {
+            throw new ParameterException(
+                    spec().commandLine(), (after != null ? "--after" : "--until") + " needs --mode notify");
         }
-        boolean notifies = mode == null ? after != null || selection.issuer != null : mode == Mode.NOTIFY;
-        return PeerTask.run(
-                spec(),
-                task -> printSecret(
-                        task,
-                        notifies
-                                ? selection.of(task).notifyAt(url, Objects.requireNonNullElse(after, AFTER_DEFAULT))
-                                : selection.of(task).deliverTo(url)));
+        boolean notifies =
+                mode == null ? after != null || until != null || selection.issuer != null : mode == Mode.NOTIFY;
+        Duration delay = Objects.requireNonNullElse(after, AFTER_DEFAULT);
+        return PeerTask.run(spec(), task -> {
+            Webhook webhook = selection.of(task);
+            if (notifies) {
+                printSecret(
+                        task, until == Until.READ ? webhook.notifyUnreadAt(url, delay) : webhook.notifyAt(url, delay));
+            } else {
+                printSecret(task, webhook.deliverTo(url));
+            }
+        });
     }
 
     @Command(header = "Show the webhook's settings, backlog and last error.")

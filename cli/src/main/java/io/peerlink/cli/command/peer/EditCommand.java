@@ -1,0 +1,51 @@
+package io.peerlink.cli.command.peer;
+
+import io.peerlink.cli.connect.ConversationName;
+import io.peerlink.cli.output.ChatEvents;
+import io.peerlink.client.MessageId;
+import io.peerlink.client.OutgoingMessage;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code peerlink edit}. */
+@Command(
+        name = "edit",
+        header = "Replace the body of a message that you sent.",
+        description = {"Recipients keep their states. Jobs and sealed messages cannot be edited."})
+public final class EditCommand implements Callable<Integer> {
+    @Spec
+    private @Nullable CommandSpec spec;
+
+    @Parameters(index = "0", paramLabel = "ID", description = "a message id, such as bob/17 or team/5")
+    private String id = "";
+
+    @Parameters(
+            index = "1..*",
+            arity = "1..*",
+            paramLabel = "TEXT",
+            description = "the new text; - reads standard input")
+    private List<String> words = new ArrayList<>();
+
+    @Option(names = "--content-type", paramLabel = "TYPE", description = "as for send")
+    private @Nullable String contentType;
+
+    @Override
+    public Integer call() throws Exception {
+        MessageId message = ConversationName.exactMessage(id);
+        OutgoingMessage content = words.equals(List.of("-"))
+                ? MessageBody.ofBytes(message.conversation(), System.in.readAllBytes(), "standard input", contentType)
+                : MessageBody.ofArguments(message.conversation(), String.join(" ", words), contentType);
+        return PeerTask.run(Objects.requireNonNull(spec), task -> {
+            task.await(task.client().chat().edit(message, content.body(), content.contentType()));
+            task.printer().print(ChatEvents.edited(message));
+        });
+    }
+}

@@ -1,0 +1,34 @@
+package io.peerlink.cli.command.peer;
+
+import io.peerlink.cli.connect.ConversationName;
+import io.peerlink.cli.output.ChatEvents;
+import io.peerlink.client.MessageId;
+import java.util.Objects;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code peerlink react}. */
+@Command(name = "react", header = "Add your reaction to a message.")
+public final class ReactCommand implements Callable<Integer> {
+    @Spec
+    private @Nullable CommandSpec spec;
+
+    @Parameters(index = "0", paramLabel = "ID", description = "a message id, such as bob/17 or team/5")
+    private String id = "";
+
+    @Parameters(index = "1", paramLabel = "KEY", description = "an emoji or a word of up to 64 bytes")
+    private String key = "";
+
+    @Override
+    public Integer call() throws Exception {
+        MessageId message = ConversationName.exactMessage(id);
+        return PeerTask.run(Objects.requireNonNull(spec), task -> {
+            task.await(task.client().chat().react(message, key));
+            task.printer().print(ChatEvents.reacted(message, key));
+        });
+    }
+}
