@@ -13,7 +13,7 @@ from pathlib import Path
 
 import pytest
 
-from peerlink import AsyncClient, Client, NoReplyError, PeerLinkError, Reject
+from peerlink import AsyncClient, Client, NoReplyError, PeerLinkError, Reaction, Reject
 
 URLS = os.environ.get("PEERLINK_URLS", "")
 pytestmark = pytest.mark.skipif(not URLS, reason="PEERLINK_URLS is not set")
@@ -46,6 +46,43 @@ def background(call, *args, **kwargs):
 
 def state(sender, id):
     return sender.status(id).recipients[0].state
+
+
+def test_a_device_catches_up_with_edits_and_reactions(peer, monkeypatch):
+    author, reader = peer("author"), peer("reader")
+    first, *_ = [author.send("reader", text).id for text in "abcd"]
+    revision = reader.history_page("author", after=0).revision
+    edited_at = author.edit(first, {"a": 1})
+    for key in ("a/../?#%", "gone"):
+        reader.react(first, key)
+    reader.unreact(first, "gone")
+    for key in ("", ".", ".."):
+        with pytest.raises(ValueError, match="key of a reaction"):
+            author.unreact(first, key)
+
+    [changed] = reader.changes("author", revision).messages
+    assert (changed.json(), changed.edited_at, changed.reactions) == ({"a": 1}, edited_at, [Reaction("a/../?#%", 1, True)])
+    assert author.message(first, states=True).states == {"SENT": 1}
+    monkeypatch.setattr("peerlink._chat.PAGE_MAX", 1)
+    assert [each.text for each in reader.history("author", after=1, limit=2)] == ["b", "c"]
+    assert [each.text for each in reader.history("author", limit=2)] == ["c", "d"]
+
+
+def test_titles_mutes_retention_and_unlisted_profiles(peer):
+    host = peer("host")
+    host.create_group("salon", private=True, title="The Salon", retention=60)
+    host.create_queue("errands", retention=timedelta(minutes=1))
+    host.set_profile(display_name="Host", listed=False)
+    host.mute("salon", until=600)
+
+    [salon] = host.conversations()["conversations"]
+    assert (salon["display_name"], salon["muted"]) == ("The Salon", True)
+    assert host.search_peers(prefix="host")["peers"] == []
+    assert host.group("salon")["retention_ms"] == host.queue("errands")["retention_ms"] == 60_000
+    assert host.update_group("salon", retention="default")["retention_ms"] > 60_000
+    assert host.update_queue("errands", retention="default")["retention_ms"] > 60_000
+    host.unmute("salon")
+    assert not host.conversations()["conversations"][0]["muted"]
 
 
 def test_the_examples_of_the_readme_run(capsys):

@@ -3,7 +3,7 @@
 from ._async_client import AsyncClient
 from ._client import Client
 from ._errors import NoReplyError, OutcomeUnknownError, PeerLinkError, Reject, Retry
-from ._types import Job, Json, Message, Recipient, Scheduled, Sent, Status
+from ._types import Job, Json, Message, Page, Reaction, Recipient, Scheduled, Sent, Status
 
 __all__ = [
     "AsyncClient",
@@ -13,7 +13,9 @@ __all__ = [
     "Message",
     "NoReplyError",
     "OutcomeUnknownError",
+    "Page",
     "PeerLinkError",
+    "Reaction",
     "Recipient",
     "Reject",
     "Retry",

@@ -53,10 +53,15 @@ class AccountCalls:
         """Returns a peer's profile."""
         return await self._transport.request("GET", f"/peers/{segment(peer)}/profile")
 
-    async def set_profile(self, *, display_name: str = "", description: str = "", tags: list[str] | None = None) -> None:
-        """Lists this peer in the directory."""
+    async def set_profile(
+        self, *, display_name: str = "", description: str = "", tags: list[str] | None = None, listed: bool | None = None
+    ) -> None:
+        """Replaces this peer's profile. Searches find it if it is `listed`, which is true at first and keeps its value."""
         await self._transport.request(
-            "PUT", "/me/profile", fields={"display_name": display_name, "description": description, "tags": tags}, repeatable=True
+            "PUT",
+            "/me/profile",
+            fields={"display_name": display_name, "description": description, "tags": tags, "listed": listed},
+            repeatable=True,
         )
 
     async def block(self, peer: str) -> None:
@@ -94,9 +99,12 @@ class AccountCalls:
         mode: Literal["deliver", "notify"] | None = None,
         after: Duration | None = None,
         issuer: str | None = None,
+        until: Literal["delivered", "read"] | None = None,
     ) -> Json:
         """Sets this peer's webhook, or an issuer's, and returns its new `secret`."""
-        return await self._transport.request("PUT", _webhook(issuer), fields={"url": url, "mode": mode, "after": duration(after)})
+        return await self._transport.request(
+            "PUT", _webhook(issuer), fields={"url": url, "mode": mode, "after": duration(after), "until": until}
+        )
 
     async def webhook(self, *, issuer: str | None = None) -> Json:
         """Returns the webhook's settings and state."""
@@ -114,10 +122,13 @@ class AccountCalls:
         """Removes the webhook."""
         await self._transport.request("DELETE", _webhook(issuer), repeatable=True)
 
-    async def put_user(self, issuer: str, subject: str, *, display_name: str | None = None) -> Json:
+    async def put_user(self, issuer: str, subject: str, *, display_name: str | None = None, listed: bool | None = None) -> Json:
         """Creates a user, as the issuer's back end, and returns its `name`."""
         return await self._transport.request(
-            "PUT", f"/issuers/{segment(issuer)}/users/{segment(subject)}", fields={"display_name": display_name}, repeatable=True
+            "PUT",
+            f"/issuers/{segment(issuer)}/users/{segment(subject)}",
+            fields={"display_name": display_name, "listed": listed},
+            repeatable=True,
         )
 
     async def erase_user(self, issuer: str, subject: str) -> None:

@@ -7,6 +7,13 @@ from ._errors import PeerLinkError
 from ._transport import Transport, segment
 from ._types import Json
 
+# How long delivered messages or finished jobs are kept.
+Retention = Duration | Literal["default"]
+
+
+def _retention(value: Retention | None) -> str | None:
+    return "default" if value == "default" else duration(value)
+
 
 def _one(sequence: int | None) -> str:
     return "" if sequence is None else f"/{sequence:d}"
@@ -16,10 +23,24 @@ class GroupCalls:
     _transport: Transport
 
     async def create_group(
-        self, name: str, *, private: bool = False, history: Literal["joined", "shared"] = "joined", announcements: bool = False
+        self,
+        name: str,
+        *,
+        private: bool = False,
+        history: Literal["joined", "shared"] = "joined",
+        announcements: bool = False,
+        title: str | None = None,
+        retention: Retention | None = None,
     ) -> None:
         """Creates a group with this peer as its owner. Fails with GROUP_EXISTS."""
-        fields = {"name": name, "private": private, "history": history, "announcements": announcements}
+        fields = {
+            "name": name,
+            "private": private,
+            "history": history,
+            "announcements": announcements,
+            "title": title,
+            "retention": _retention(retention),
+        }
         await self._transport.request("POST", "/groups", fields=fields)
 
     async def create_queue(
@@ -30,9 +51,10 @@ class GroupCalls:
         max_attempts: int | None = None,
         lease: Duration | None = None,
         backoff: Duration | None = None,
+        retention: Retention | None = None,
     ) -> None:
         """Creates a work queue with this peer as its owner. Fails with GROUP_EXISTS."""
-        times = {"lease": duration(lease), "backoff": duration(backoff)}
+        times = {"lease": duration(lease), "backoff": duration(backoff), "retention": _retention(retention)}
         await self._transport.request(
             "POST", "/queues", fields={"name": name, "private": private, "max_attempts": max_attempts, **times}
         )
@@ -64,12 +86,20 @@ class GroupCalls:
         private: bool | None = None,
         history: Literal["joined", "shared"] | None = None,
         announcements: bool | None = None,
+        title: str | None = None,
+        retention: Retention | None = None,
     ) -> Json:
         """Changes the given settings."""
         return await self._transport.request(
             "PATCH",
             f"/groups/{segment(name)}",
-            fields={"private": private, "history": history, "announcements": announcements},
+            fields={
+                "private": private,
+                "history": history,
+                "announcements": announcements,
+                "title": title,
+                "retention": _retention(retention),
+            },
             repeatable=True,
         )
 
@@ -123,12 +153,19 @@ class GroupCalls:
         lease: Duration | None = None,
         backoff: Duration | None = None,
         paused: bool | None = None,
+        retention: Retention | None = None,
     ) -> Json:
         """Changes the given settings."""
         return await self._transport.request(
             "PATCH",
             f"/queues/{segment(name)}",
-            fields={"max_attempts": max_attempts, "lease": duration(lease), "backoff": duration(backoff), "paused": paused},
+            fields={
+                "max_attempts": max_attempts,
+                "lease": duration(lease),
+                "backoff": duration(backoff),
+                "retention": _retention(retention),
+                "paused": paused,
+            },
             repeatable=True,
         )
 

@@ -17,17 +17,17 @@ from ._types import Json, Message, Scheduled, Sent, Status
 Body = str | bytes | dict[str, Any] | list[Any]
 Headers = Mapping[str, str]
 
-_PAGE_MAX = 1000
+PAGE_MAX = 1000
 
 
-def _message_path(id: str) -> str:
+def message_path(id: str) -> str:
     conversation, _, sequence = id.rpartition("/")
     if not conversation or not sequence.isdecimal():
         raise ValueError(f"{id!r} is not a message id, such as alice~bob/17")
     return f"/conversations/{segment(conversation)}/messages/{sequence}"
 
 
-def _encode(body: Body) -> tuple[bytes, str]:
+def encode(body: Body) -> tuple[bytes, str]:
     if isinstance(body, str):
         return body.encode(), "text/plain; charset=utf-8"
     if isinstance(body, bytes):
@@ -41,7 +41,7 @@ class MessageCalls:
     async def _submit(
         self, to: str, body: Body, query: Json, headers: Headers | None, content_type: str | None, key: str | None
     ) -> Json:
-        content, default_type = _encode(body)
+        content, default_type = encode(body)
         sent_headers = {f"PeerLink-Header-{name}": value for name, value in (headers or {}).items()}
         sent_headers["Content-Type"] = content_type or default_type
         sent_headers["Idempotency-Key"] = str(uuid.uuid4()) if key is None else key
@@ -106,7 +106,7 @@ class MessageCalls:
             if wait <= 0 or answer["state"] == "FAILED" or answer.get("cancelled"):
                 raise _no_reply(id, answer)
             try:
-                path = _message_path(id) + "/reply"
+                path = message_path(id) + "/reply"
                 answer = await self._transport.request("GET", path, query={"wait": duration(wait)}, wait=wait, timeout=1)
             except PeerLinkError as error:
                 if not error.retryable:
@@ -126,28 +126,16 @@ class MessageCalls:
 
     async def status(self, id: str, *, after: str | None = None) -> Status:
         """Returns a message's state for up to 1,000 recipients whose names follow `after`."""
-        query = {"after": after, "limit": _PAGE_MAX, "cancellations": True}
-        return Status._of(await self._transport.request("GET", _message_path(id) + "/status", query=query))
+        query = {"after": after, "limit": PAGE_MAX, "cancellations": True}
+        return Status._of(await self._transport.request("GET", message_path(id) + "/status", query=query))
 
     async def cancel(self, id: str) -> Status:
         """Cancels a message or a job for the recipients that have not confirmed it."""
-        return Status._of(await self._transport.request("POST", _message_path(id) + "/cancel", repeatable=True))
+        return Status._of(await self._transport.request("POST", message_path(id) + "/cancel", repeatable=True))
 
     async def retract(self, id: str) -> Status:
         """Cancels a message, and removes its content from the history."""
-        return Status._of(await self._transport.request("DELETE", _message_path(id), repeatable=True))
-
-    async def history(self, name: str, *, before: int | None = None, limit: int | None = None) -> list[Message]:
-        """Returns the latest messages below a sequence number, oldest first: `limit` of them, or else one page."""
-        path = f"/conversations/{segment(name)}/messages"
-        messages: list[Message] = []
-        while True:
-            size = limit and min(limit - len(messages), _PAGE_MAX)
-            page = await self._transport.request("GET", path, query={"before": before, "limit": size})
-            messages[:0] = map(Message._of, page["messages"])
-            if not limit or len(messages) >= limit or not page["more"] or not page["messages"]:
-                return messages
-            before = int(messages[0].id.rpartition("/")[2])
+        return Status._of(await self._transport.request("DELETE", message_path(id), repeatable=True))
 
     async def mark_read(self, name: str, *, up_to: int | None = None) -> None:
         """Marks the confirmed messages of a conversation as read."""

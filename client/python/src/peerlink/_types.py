@@ -11,8 +11,20 @@ Json = dict[str, Any]
 
 
 @dataclass(frozen=True)
+class Reaction:
+    """The reactions to a message with one key. `mine` is true if this peer is among those who reacted."""
+
+    key: str
+    count: int
+    mine: bool
+
+
+@dataclass(frozen=True)
 class Message:
-    """A received or stored message. `text` is None if the body is not valid in its charset."""
+    """A received or stored message. `text` is None if the body is not valid in its charset.
+
+    Only the history and its changes have `reactions`. On request, `states` counts the recipients of this peer's messages.
+    """
 
     id: str
     sender: str
@@ -26,6 +38,14 @@ class Message:
     body: bytes = field(repr=False)
     retracted: bool
     attempt: int
+    edited_at: datetime | None = field(default=None, kw_only=True)
+    reactions: list[Reaction] = field(default_factory=list, kw_only=True)
+    states: dict[str, int] = field(default_factory=dict, kw_only=True)
+
+    @property
+    def sequence(self) -> int:
+        """The message's number in its conversation."""
+        return int(self.id.rpartition("/")[2])
 
     def json(self) -> Any:
         """Parses the body."""
@@ -46,7 +66,25 @@ class Message:
             body=base64.b64decode(item["body_base64"]) if "body_base64" in item else item["text"].encode(),
             retracted=item.get("retracted", False),
             attempt=item.get("attempt", 1),
+            edited_at=datetime.fromisoformat(item["edited_at"]) if item.get("edited_at") else None,
+            reactions=[Reaction(each["key"], each["count"], each["mine"]) for each in item.get("reactions", [])],
+            states=item.get("states", {}),
         )
+
+
+@dataclass(frozen=True)
+class Page:
+    """A page of messages or changes. Pass `revision` to `changes`. No message up to `trimmed_up_to` is stored any longer."""
+
+    messages: list[Message]
+    more: bool
+    revision: str
+    trimmed_up_to: int
+
+    @classmethod
+    def _of(cls, page: Json) -> Self:
+        messages = [Message._of(each) for each in page["messages"]]
+        return cls(messages, page["more"], page.get("revision") or "", page.get("trimmed_up_to", 0))
 
 
 @dataclass(frozen=True)

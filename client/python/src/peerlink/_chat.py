@@ -1,0 +1,77 @@
+"""The calls for a conversation's history, and for edits, reactions and mutes."""
+
+from datetime import UTC, datetime, timedelta
+
+from ._durations import Duration, seconds
+from ._messages import PAGE_MAX, Body, encode, message_path
+from ._transport import Transport, segment
+from ._types import Message, Page
+
+
+def _reaction_path(id: str, key: str) -> str:
+    # URL normalization would turn these into the path of the message, on which DELETE is a retraction.
+    if key in ("", ".", ".."):
+        raise ValueError(f"{key!r} cannot be the key of a reaction")
+    return f"{message_path(id)}/reactions/{segment(key)}"
+
+
+class ChatCalls:
+    _transport: Transport
+
+    async def history(
+        self, name: str, *, before: int | None = None, limit: int | None = None, after: int | None = None, states: bool = False
+    ) -> list[Message]:
+        """Returns the latest messages, or the first ones `after` a number, oldest first: `limit` of them, or else one page."""
+        messages: list[Message] = []
+        while True:
+            size = limit and min(limit - len(messages), PAGE_MAX)
+            page = await self.history_page(name, before=before, after=after, limit=size, states=states)
+            messages = page.messages + messages if after is None else messages + page.messages
+            if not limit or len(messages) >= limit or not page.more or not page.messages:
+                return messages
+            if after is None:
+                before = messages[0].sequence
+            else:
+                after = messages[-1].sequence
+
+    async def history_page(
+        self, name: str, *, before: int | None = None, limit: int | None = None, after: int | None = None, states: bool = False
+    ) -> Page:
+        """Like `history`, but returns one page with its revision, which is empty until every router runs version 0.4.0."""
+        query = {"before": before, "after": after, "limit": limit, "states": states or None}
+        return Page._of(await self._transport.request("GET", f"/conversations/{segment(name)}/messages", query=query))
+
+    async def message(self, id: str, *, states: bool = False) -> Message:
+        """Returns one stored message. Fails with UNKNOWN_MESSAGE."""
+        return Message._of(await self._transport.request("GET", message_path(id), query={"states": states or None}))
+
+    async def changes(self, name: str, since: str, *, limit: int | None = None) -> Page:
+        """Returns the messages that were retracted, edited or reacted to since a revision. After REVISION_EXPIRED, reload."""
+        query = {"since": since, "limit": limit}
+        return Page._of(await self._transport.request("GET", f"/conversations/{segment(name)}/changes", query=query))
+
+    async def edit(self, id: str, body: Body, *, content_type: str | None = None) -> datetime | None:
+        """Replaces the body of this peer's message, and returns its `edited_at`. Fails with NOT_EDITABLE."""
+        content, default_type = encode(body)
+        headers = {"Content-Type": content_type or default_type}
+        edited = await self._transport.request("PATCH", message_path(id), body=content, headers=headers, repeatable=True)
+        return datetime.fromisoformat(edited["edited_at"]) if edited["edited_at"] else None
+
+    async def react(self, id: str, key: str) -> None:
+        """Adds this peer's reaction. A key has 1 to 64 bytes without spaces, such as an emoji."""
+        await self._transport.request("PUT", _reaction_path(id, key), repeatable=True)
+
+    async def unreact(self, id: str, key: str) -> None:
+        """Removes this peer's reaction if there is one."""
+        await self._transport.request("DELETE", _reaction_path(id, key), repeatable=True)
+
+    async def mute(self, name: str, *, until: Duration | datetime | None = None) -> None:
+        """Stops the posts of `notify` webhooks for a conversation: for a duration, until a time, or until `unmute`."""
+        if until is not None and not isinstance(until, datetime):
+            until = datetime.now(UTC) + timedelta(seconds=seconds(until))
+        fields = {"until": until and until.astimezone(UTC).isoformat()}
+        await self._transport.request("PUT", f"/conversations/{segment(name)}/mute", fields=fields, repeatable=True)
+
+    async def unmute(self, name: str) -> None:
+        """Ends a conversation's mute."""
+        await self._transport.request("DELETE", f"/conversations/{segment(name)}/mute", repeatable=True)
