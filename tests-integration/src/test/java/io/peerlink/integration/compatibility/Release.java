@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 
 /** The distribution of a release, which {@code -Dpeerlink.release} names. */
 record Release(Path home) {
@@ -43,5 +44,20 @@ record Release(Path home) {
                 home.resolve("client/js").toString());
         command.command().addAll(arguments);
         return command;
+    }
+
+    /** Runs a script of {@code client/python/tests} with the release's Python client, if it has one. */
+    Optional<ProcessBuilder> python(String script, String argument) {
+        Path sources = home.resolve("client/python/src");
+        ProcessBuilder command = new ProcessBuilder(
+                "python3",
+                "-B",
+                Distribution.checkout()
+                        .resolve("client/python/tests")
+                        .resolve(script)
+                        .toString(),
+                argument);
+        command.environment().put("PYTHONPATH", sources.toString());
+        return Files.exists(sources) ? Optional.of(command) : Optional.empty();
     }
 }

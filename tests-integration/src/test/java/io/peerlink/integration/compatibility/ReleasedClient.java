@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.peerlink.cli.local.LocalRouter;
+import io.peerlink.client.Chat;
 import io.peerlink.client.ChatListener;
+import io.peerlink.client.GroupSettings;
 import io.peerlink.client.MessageId;
 import io.peerlink.client.MessageStatus;
 import io.peerlink.client.NoReplyException;
@@ -15,6 +17,7 @@ import io.peerlink.client.Presence;
 import io.peerlink.client.QueueOptions;
 import io.peerlink.client.Worker;
 import io.peerlink.client.admin.ClusterAdmin;
+import io.peerlink.client.identity.Identity;
 import io.peerlink.integration.support.TestCluster;
 import io.peerlink.testkit.PeerLinkExtension;
 import io.peerlink.testkit.TestRouter;
@@ -82,6 +85,58 @@ final class ReleasedClient {
             }
         } finally {
             loads.values().forEach(Process::destroyForcibly);
+        }
+    }
+
+    @Test
+    void releasedClientsReadBesideEditsReactionsAndTitles(@TempDir Path directory) throws Exception {
+        Release release = Release.given();
+        CLUSTER.startAll();
+        String url = "http://" + CLUSTER.leader().webAddress();
+        Map<Path, Process> readers = new LinkedHashMap<>();
+        try (PeerLinkClient editor = PeerLinkClient.builder()
+                .servers(CLUSTER.servers())
+                .identity(Identity.generate("editor"))
+                .build()
+                .connect()) {
+            editor.createGroup("club").join();
+            editor.groupSettings()
+                    .update("club", GroupSettings.none().withTitle("Club"))
+                    .join();
+            startLoad(
+                    readers,
+                    directory.resolve("java.log"),
+                    release.java(
+                            ReleasedReader.class,
+                            List.of(CLUSTER.servers().get(0), String.valueOf(release.hasHttpApi()))));
+            if (release.hasHttpApi()) {
+                startLoad(
+                        readers,
+                        directory.resolve("javascript.log"),
+                        release.node("compatibility/reader.js", List.of(url)));
+            }
+            Optional<ProcessBuilder> python = release.python("released_reader.py", url);
+            if (python.isPresent()) {
+                startLoad(readers, directory.resolve("python.log"), python.get());
+            }
+
+            Chat chat = editor.chat();
+            chat.setProfile("The Editor", "", List.of(), false).join();
+            chat.edit(editor.send(OutgoingMessage.text("club", "draft")).id(), "edited")
+                    .join();
+            chat.react(editor.send(OutgoingMessage.text("club", "last")).id(), "+1")
+                    .join();
+            chat.mute("club").join();
+            editor.groupSettings()
+                    .update("club", GroupSettings.none().withTitle("The Club").withRetention(Duration.ofHours(1)))
+                    .join();
+            chat.typing("club", true).join();
+
+            for (Map.Entry<Path, Process> reader : readers.entrySet()) {
+                finishLoad(reader.getKey(), reader.getValue());
+            }
+        } finally {
+            readers.values().forEach(Process::destroyForcibly);
         }
     }
 
