@@ -1,7 +1,8 @@
+import { checkedSegment } from "./options.js";
 import { reportUnknown } from "./unknown-options.js";
 import { Webhook } from "./webhooks.js";
 
-/** @typedef {{display_name?: string, description?: string, tags?: string[]}} UserProfile */
+/** @typedef {{display_name?: string, description?: string, tags?: string[], listed?: boolean}} UserProfile */
 
 /** Manages the users of a JWT issuer. Get it from `http.backEnd(issuer)`. An operator must have granted the issuer to this peer. */
 export class BackEnd {
@@ -14,7 +15,7 @@ export class BackEnd {
    */
   constructor(http, issuer) {
     this.#http = http;
-    this.#path = `/v1/issuers/${segment("issuer", issuer)}`;
+    this.#path = `/v1/issuers/${checkedSegment("issuer", issuer)}`;
     /**
      * The `notify` webhook for all of the issuer's users.
      * @readonly
@@ -28,9 +29,9 @@ export class BackEnd {
    * @param {UserProfile} [profile] if it has a field, it replaces the user's profile
    * @returns {Promise<{name: string, created: boolean}>} `name` is the user's peer name
    */
-  async putUser(subject, { display_name, description, tags, ...unknown } = {}) {
+  async putUser(subject, { display_name, description, tags, listed, ...unknown } = {}) {
     reportUnknown("putUser", unknown);
-    return this.#http.request("PUT", this.#user(subject), { json: { display_name, description, tags } });
+    return this.#http.request("PUT", this.#user(subject), { json: { display_name, description, tags, listed } });
   }
 
   /**
@@ -44,16 +45,6 @@ export class BackEnd {
 
   /** @param {string} subject */
   #user(subject) {
-    return `${this.#path}/users/${segment("subject", subject)}`;
+    return `${this.#path}/users/${checkedSegment("subject", subject)}`;
   }
-}
-
-/**
- * Refuses the values that would address another user or path: URLs resolve dot segments, and `undefined` is a valid subject.
- * @param {string} name
- * @param {string} value
- */
-function segment(name, value) {
-  if (typeof value !== "string" || /^\.{0,2}$/.test(value)) throw new TypeError(`${name} must be a string other than "", "." and ".."`);
-  return encodeURIComponent(value);
 }

@@ -13,6 +13,8 @@ import { scheduleRequest } from "./schedules.js";
 import { Signals } from "./signals.js";
 import { Subscription } from "./subscription.js";
 import { backoff, sleep, until } from "./time.js";
+import { Feed } from "./timeline/feed.js";
+import { Timeline } from "./timeline/timeline.js";
 import { Tracker } from "./tracker.js";
 import { reportUnknown } from "./unknown-options.js";
 
@@ -42,6 +44,7 @@ export class PeerLinkClient {
   #signals;
   #mayReceive;
   #cancellations = new Cancellations();
+  #feed = new Feed();
   /** @type {Set<import("./worker.js").Worker>} */
   #workers = new Set();
   /** @type {Subscription | undefined} */
@@ -121,7 +124,9 @@ export class PeerLinkClient {
    * @returns {Promise<Sent>}
    */
   async send(to, content, options = {}) {
-    return /** @type {Promise<Sent>} */ (this.#submit(sendRequest(to, content, options)));
+    const sent = /** @type {Sent} */ (await this.#submit(sendRequest(to, content, options)));
+    this.#feed.sent(sent.conversation);
+    return sent;
   }
 
   /**
@@ -184,6 +189,20 @@ export class PeerLinkClient {
       return () => void this.#workers.delete(worker);
     };
     return new Queue({ http: this.http, cancellations, reply: this.reply.bind(this), report: this.#report.bind(this), register }, name);
+  }
+
+  /**
+   * Opens a conversation as a list that keeps itself current. Other peers' messages and receipts arrive at once only with `subscribe`.
+   * @param {string} name a peer or a group
+   * @param {import("./timeline/timeline.js").TimelineOptions} [options]
+   */
+  timeline(name, options = {}) {
+    this.#requireOpen();
+    const host = { self: this.name, http: this.http, feed: this.#feed, send: this.send.bind(this), notify: this.#notify.bind(this) };
+    const timeline = new Timeline(host, name, options);
+    // The router acknowledges a new selection, which starts the first read. An earlier read could miss a change.
+    if (!(this.#mayReceive && this.#signals.watchForTimelines())) void timeline.refresh();
+    return timeline;
   }
 
   /**
@@ -346,6 +365,7 @@ export class PeerLinkClient {
 
   /** @param {Frame} frame */
   #onFrame({ outcomes, deliveries, signal }) {
+    this.#feed.receive({ deliveries, signal });
     if (signal) this.#signals.receive(signal);
     if (outcomes) this.#outbox.settle(outcomes);
     if (deliveries?.deliveries) this.#outbox.progressed();
@@ -365,6 +385,7 @@ export class PeerLinkClient {
     this.#failure = error;
     this.#connection.stop();
     this.#subscription?.stop();
+    this.#feed.close();
     this.#outbox.fail(error);
     this.#tracker.fail(error);
     this.#requests.fail(error);

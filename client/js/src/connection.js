@@ -61,6 +61,8 @@ export class Connection {
   #incarnation = "0";
   #epoch = 0;
   #term = 0;
+  /** Whether the router at the other end is known to be older than release 0.4.0, although its leader is not. */
+  #olderRelay = false;
 
   /**
    * @param {{urls: string[], name: string, credentials: import("./credentials.js").Credentials, WebSocket: typeof WebSocket,
@@ -76,6 +78,10 @@ export class Connection {
   /** Whether both that router and the leader know the fields of release 0.3.0. An older router would drop them or end the session. */
   get supportsFormat14() {
     return this.splitsFrames && number(this.attached?.supported_format) >= 14;
+  }
+
+  get supportsFormat15() {
+    return this.splitsFrames && !this.#olderRelay && number(this.attached?.supported_format) >= 15;
   }
 
   open() {
@@ -145,7 +151,7 @@ export class Connection {
     clearTimeout(this.#timer);
     this.#socket = this.attached = undefined;
     this.#pieces = "";
-    this.splitsFrames = false;
+    this.splitsFrames = this.#olderRelay = false;
     socket?.close();
   }
 
@@ -256,6 +262,10 @@ export class Connection {
       error.retryable = true;
       this.reconnect(error);
       if (!routine) this.#listener.warning(error);
+    } else if (this.supportsFormat15 && error.message.includes("Cannot find field: changes")) {
+      // A relay of release 0.3.0 passes on the leader's supported format, and reveals itself only by this refusal.
+      this.reconnect();
+      this.#olderRelay = true;
     } else if (this.#isTemporary(error)) {
       this.reconnect(error);
     } else {

@@ -1,14 +1,15 @@
 import { BackEnd } from "./back-end.js";
+import { labelledUtf8 } from "./charset.js";
 import { Credentials } from "./credentials.js";
 import { outcomeUnknown, PeerLinkError, unavailable } from "./errors.js";
 import { parseId, withCancellation } from "./messages.js";
-import { limitsOf, reportUnknownOptions, urlsOf } from "./options.js";
+import { checkedSegment, limitsOf, reportUnknownOptions, retentionOf, urlsOf } from "./options.js";
 import { ForeignResponse, resultOf } from "./responses.js";
 import { reportUnknown } from "./unknown-options.js";
 import { Webhook } from "./webhooks.js";
 
 /**
- * @import { AddedMembers, Conversation, GroupInfo, Identity, Member, Profile, QueueInfo, Role, Schedule, Status, StoredMessage }
+ * @import { AddedMembers, Conversation, GroupInfo, HistoryPage, Identity, Member, Profile, QueueInfo, Role, Schedule, Status, StoredMessage }
  *     from "./results.js"
  */
 
@@ -19,6 +20,8 @@ import { Webhook } from "./webhooks.js";
  * @property {boolean} [private] only invited or added peers can join
  * @property {"joined" | "shared"} [history] with `shared`, members can read messages from before they joined
  * @property {boolean} [announcements] joiners are readers, and only admins and owners see the members and their states
+ * @property {string} [title] up to 100 characters; empty for none
+ * @property {number | "default"} [retentionMs] how long delivered messages are kept
  */
 
 /** @typedef {{conversation: string, schedule: string}} ScheduleKey a result of `client.schedule`, a listed schedule or a notice */
@@ -27,6 +30,7 @@ import { Webhook } from "./webhooks.js";
  * @typedef {object} RequestOptions
  * @property {Record<string, string | number | boolean | undefined>} [query]
  * @property {unknown} [json]
+ * @property {string | Uint8Array} [body] a raw body instead of `json`
  * @property {Record<string, string>} [headers]
  * @property {number} [timeoutMs] how long each router may go without sending a part of its response
  * @property {(textSoFar: string) => void} [onProgress] called while the response arrives
@@ -48,6 +52,8 @@ export class HttpApi {
   #preferred = 0;
   /** @type {string | undefined} */
   #name;
+  /** @type {boolean | undefined} `listed` in the last result of `profile()` */
+  #listed;
 
   /**
    * @param {import("./options.js").Options} options
@@ -103,11 +109,84 @@ export class HttpApi {
 
   /**
    * @param {string} name a peer or a group
-   * @param {{before?: number, limit?: number}} [page]
-   * @returns {Promise<{messages: StoredMessage[], more: boolean}>}
+   * @param {{before?: number, after?: number, states?: boolean, limit?: number}} [page] `states` counts the recipients of this peer's messages
+   * @returns {Promise<HistoryPage>}
    */
   history(name, page) {
     return this.request("GET", `/v1/conversations/${segment(name)}/messages`, { query: page });
+  }
+
+  /**
+   * @param {string} id a message id
+   * @param {{states?: boolean}} [query]
+   * @returns {Promise<StoredMessage>}
+   */
+  async message(id, query) {
+    return this.request("GET", messagePath(id), { query });
+  }
+
+  /**
+   * Lists the messages that were retracted, edited or reacted to, in their current form. After REVISION_EXPIRED, reload the history.
+   * @param {string} name a peer or a group
+   * @param {string} since the revision of the first history page, or of the last result of this method
+   * @param {{limit?: number}} [page]
+   * @returns {Promise<HistoryPage>}
+   */
+  changes(name, since, page) {
+    return this.request("GET", `/v1/conversations/${segment(name)}/changes`, { query: { ...page, since } });
+  }
+
+  /**
+   * Replaces the body and the content type of this peer's message. Safe to repeat.
+   * @param {string} id a message id
+   * @param {string | Uint8Array} content
+   * @param {{contentType?: string}} [options] the default is the same as for a send
+   * @returns {Promise<{id: string, edited_at: string | null}>}
+   */
+  async edit(id, content, { contentType, ...unknown } = {}) {
+    reportUnknown("edit", unknown);
+    const isText = typeof content === "string";
+    if (!isText && !(content instanceof Uint8Array)) throw new TypeError("the content must be a string or a Uint8Array");
+    const type = isText ? labelledUtf8(contentType ?? "text/plain; charset=utf-8") : (contentType ?? "application/octet-stream");
+    return this.request("PATCH", messagePath(id), { body: content, headers: { "Content-Type": type } });
+  }
+
+  /**
+   * Adds this peer's reaction. Safe to repeat.
+   * @param {string} id a message id
+   * @param {string} key 1 to 64 bytes without spaces, such as an emoji
+   * @returns {Promise<void>}
+   */
+  async react(id, key) {
+    return this.request("PUT", reactionPath(id, key));
+  }
+
+  /**
+   * @param {string} id a message id
+   * @param {string} key
+   * @returns {Promise<void>}
+   */
+  async unreact(id, key) {
+    return this.request("DELETE", reactionPath(id, key));
+  }
+
+  /**
+   * Stops the posts of `notify` webhooks for a conversation.
+   * @param {string} name a peer or a group
+   * @param {{until?: Date}} [options] by default the mute does not end
+   * @returns {Promise<void>}
+   */
+  async mute(name, { until, ...unknown } = {}) {
+    reportUnknown("mute", unknown);
+    return this.request("PUT", `/v1/conversations/${segment(name)}/mute`, { json: { until: until?.toISOString() } });
+  }
+
+  /**
+   * @param {string} name
+   * @returns {Promise<void>}
+   */
+  unmute(name) {
+    return this.request("DELETE", `/v1/conversations/${segment(name)}/mute`);
   }
 
   /**
@@ -199,7 +278,7 @@ export class HttpApi {
    * @returns {Promise<{group: string}>}
    */
   createGroup(name, options) {
-    return this.request("POST", "/v1/groups", { json: { name, ...options } });
+    return this.request("POST", "/v1/groups", { json: { name, ...groupJson({ ...options }) } });
   }
 
   /**
@@ -218,7 +297,7 @@ export class HttpApi {
    * @returns {Promise<GroupInfo>}
    */
   updateGroup(group, settings) {
-    return this.request("PATCH", `/v1/groups/${segment(group)}`, { json: { ...settings } });
+    return this.request("PATCH", `/v1/groups/${segment(group)}`, { json: groupJson({ ...settings }) });
   }
 
   /**
@@ -319,19 +398,22 @@ export class HttpApi {
    * @param {string} [peer] the default is this peer
    * @returns {Promise<Profile & {listed?: boolean, presence_hidden?: boolean}>}
    */
-  profile(peer) {
-    return this.request("GET", peer === undefined ? "/v1/me/profile" : `/v1/peers/${segment(peer)}/profile`);
+  async profile(peer) {
+    const profile = await this.request("GET", peer === undefined ? "/v1/me/profile" : `/v1/peers/${segment(peer)}/profile`);
+    if (peer === undefined) this.#listed = profile.listed;
+    return profile;
   }
 
   /**
-   * Lists this peer in the directory, replacing its previous profile.
-   * @param {Partial<Profile>} profile
+   * Replaces this peer's profile. Without `listed`, a new profile is listed in the directory and an existing one keeps its setting.
+   * @param {Partial<Profile> & {listed?: boolean}} profile
    * @returns {Promise<void>}
    */
-  setProfile({ display_name, description, tags, ...unknown }) {
-    // A caller may pass a changed result of `profile`.
-    reportUnknown("setProfile", { ...unknown, peer: undefined, listed: undefined, presence_hidden: undefined });
-    return this.request("PUT", "/v1/me/profile", { json: { display_name, description, tags } });
+  setProfile({ display_name, description, tags, listed, peer, ...unknown }) {
+    reportUnknown("setProfile", { ...unknown, presence_hidden: undefined });
+    // A caller may pass a changed result of `profile`, in which `listed` is also false if the peer has no profile yet.
+    const isCopied = peer !== undefined && listed === (this.#listed ?? listed);
+    return this.request("PUT", "/v1/me/profile", { json: { display_name, description, tags, listed: isCopied ? undefined : listed } });
   }
 
   /** @returns {Promise<void>} */
@@ -370,12 +452,12 @@ export class HttpApi {
    * @param {RequestOptions} options
    * @param {string | undefined} token
    */
-  async #atAnyRouter(method, path, { query = {}, json, headers: extra, timeoutMs = this.#timeoutMs, signal, onProgress, ...unknown }, token) {
+  async #atAnyRouter(method, path, { query = {}, json, body: raw, headers: extra, timeoutMs = this.#timeoutMs, signal, onProgress, ...unknown }, token) {
     reportUnknown("http.request", unknown);
     const headers = new Headers(extra);
     if (token) headers.set("Authorization", `Bearer ${token}`);
     if (json !== undefined) headers.set("Content-Type", "application/json");
-    const body = JSON.stringify(json);
+    const body = /** @type {string | Uint8Array<ArrayBuffer> | undefined} */ (raw ?? JSON.stringify(json));
     const first = this.#preferred;
     let failure;
     for (let attempt = 0; attempt < this.#urls.length; attempt++) {
@@ -416,6 +498,20 @@ export class HttpApi {
 function messagePath(id) {
   const { conversation, sequence } = parseId(id);
   return `/v1/conversations/${segment(conversation)}/messages/${sequence}`;
+}
+
+/**
+ * With a dot segment as its key, the removal of a reaction would address the message and retract it.
+ * @param {string} id
+ * @param {string} key
+ */
+function reactionPath(id, key) {
+  return `${messagePath(id)}/reactions/${checkedSegment("key", key)}`;
+}
+
+/** @param {GroupSettings} settings */
+function groupJson({ retentionMs, ...others }) {
+  return { retention: retentionOf(retentionMs), ...others };
 }
 
 /** @param {ScheduleKey} key */

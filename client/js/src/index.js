@@ -53,3 +53,11 @@ export { HttpApi } from "./http.js";
 /** @typedef {import("./webhooks.js").WebhookPayload} WebhookPayload */
 /** @typedef {import("./webhooks.js").DeliverPayload} DeliverPayload */
 /** @typedef {import("./webhooks.js").NotifyPayload} NotifyPayload */
+/** @typedef {import("./results.js").HistoryPage} HistoryPage */
+/** @typedef {import("./results.js").Reaction} Reaction */
+/** @typedef {import("./results.js").StateCounts} StateCounts */
+/** @typedef {import("./timeline/timeline.js").Timeline} Timeline */
+/** @typedef {import("./timeline/timeline.js").TimelineOptions} TimelineOptions */
+/** @typedef {import("./timeline/timeline.js").TimelineItem} TimelineItem */
+/** @typedef {import("./timeline/window.js").TimelineMessage} TimelineMessage */
+/** @typedef {import("./timeline/pending.js").PendingMessage} PendingMessage */

@@ -27,6 +27,7 @@ import { reportUnknown } from "./unknown-options.js";
  * @property {string | undefined} group
  * @property {Date} sentAt
  * @property {Date} expiresAt
+ * @property {Date} [editedAt] when the sender last replaced the body
  * @property {string} contentType
  * @property {Record<string, string>} headers
  * @property {string | undefined} inReplyTo
@@ -131,6 +132,7 @@ export function toContent(run, index) {
     group: run.group,
     sentAt: new Date(number(run.sent_at_ms)),
     expiresAt: new Date(number(run.expires_at_ms)),
+    ...(run.edited_at_ms && { editedAt: new Date(number(run.edited_at_ms)) }),
     contentType: run.content_type ?? "text/plain; charset=utf-8",
     headers: Object.fromEntries((run.headers ?? []).map((header) => [header.name, header.value ?? ""])),
     inReplyTo: run.in_reply_to,
@@ -154,12 +156,25 @@ export function fromJson(json) {
     group: json.group,
     sentAt: new Date(json.sent_at),
     expiresAt: new Date(json.expires_at),
+    ...(json.edited_at && { editedAt: new Date(json.edited_at) }),
     contentType: json.content_type,
     headers: json.headers ?? {},
     inReplyTo: json.in_reply_to,
     body,
     text: json.text ?? decodeText(body, json.content_type),
   };
+}
+
+/**
+ * @param {Messages} run
+ * @param {number} index
+ * @returns {import("./results.js").StoredMessage}
+ */
+export function toJson(run, index) {
+  const { id, sender, group, sentAt, expiresAt, editedAt, contentType, headers, inReplyTo } = toContent(run, index);
+  const times = { sent_at: sentAt.toJSON(), expires_at: expiresAt.toJSON(), edited_at: editedAt?.toJSON() };
+  const content = { content_type: contentType, headers, in_reply_to: inReplyTo, body_base64: run.bodies[index], retracted: run.retracted };
+  return { id, sender, group, ...times, ...content };
 }
 
 /**
@@ -215,14 +230,14 @@ function isWellFormed(value) {
 }
 
 /** @param {Uint8Array} bytes */
-function toBase64(bytes) {
+export function toBase64(bytes) {
   let binary = "";
   for (let start = 0; start < bytes.length; start += 8192) binary += String.fromCharCode(...bytes.subarray(start, start + 8192));
   return btoa(binary);
 }
 
 /** @param {string} text */
-function fromBase64(text) {
+export function fromBase64(text) {
   const binary = atob(text);
   const bytes = new Uint8Array(binary.length);
   for (let i = 0; i < bytes.length; i++) bytes[i] = binary.charCodeAt(i);

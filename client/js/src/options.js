@@ -67,6 +67,21 @@ export function positive(name, value, max = 2 ** 31 - 1) {
   return value;
 }
 
+/** @param {number | "default" | undefined} ms */
+export function retentionOf(ms) {
+  return ms === undefined || ms === "default" ? ms : `${positive("retentionMs", ms, Number.MAX_SAFE_INTEGER)}ms`;
+}
+
+/**
+ * Encodes a part of a path. It refuses the values that would address something else: URLs resolve dot segments, and `undefined` is valid text.
+ * @param {string} name
+ * @param {string} value
+ */
+export function checkedSegment(name, value) {
+  if (typeof value !== "string" || /^\.{0,2}$/.test(value)) throw new TypeError(`${name} must be a string other than "", "." and ".."`);
+  return encodeURIComponent(value);
+}
+
 /** @param {Options} options */
 export function urlsOf({ url }) {
   const urls = [url].flat();

@@ -1,11 +1,12 @@
 import { requireHandler } from "./handlers.js";
+import { retentionOf } from "./options.js";
 import { reportUnknown } from "./unknown-options.js";
 import { Worker } from "./worker.js";
 
 /** @import { DeadLetter, ListedJob, QueueInfo } from "./results.js" */
 /** @import { JobHandler, WorkerHost, WorkOptions } from "./worker.js" */
 
-/** @typedef {{maxAttempts?: number, leaseMs?: number, backoffMs?: number, paused?: boolean}} QueueSettings */
+/** @typedef {{maxAttempts?: number, leaseMs?: number, backoffMs?: number, paused?: boolean, retentionMs?: number | "default"}} QueueSettings */
 
 /** A work queue. Get it from `client.queue(name)`, and add jobs with `client.send(name, …)`. */
 export class Queue {
@@ -135,8 +136,8 @@ export class Queue {
  * @param {string} owner the calling method's name
  * @param {QueueSettings} settings
  */
-function toJson(owner, { maxAttempts, leaseMs, backoffMs, paused, ...unknown }) {
+function toJson(owner, { maxAttempts, leaseMs, backoffMs, paused, retentionMs, ...unknown }) {
   reportUnknown(owner, unknown);
   const [lease, backoff] = [leaseMs, backoffMs].map((ms) => (ms === undefined ? undefined : `${ms}ms`));
-  return { max_attempts: maxAttempts, lease, backoff, paused };
+  return { max_attempts: maxAttempts, lease, backoff, paused, retention: retentionOf(retentionMs) };
 }

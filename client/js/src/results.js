@@ -1,6 +1,7 @@
-// The JSON that the HTTP API returns. Times are ISO 8601 strings.
+// The JSON that the HTTP API returns. Times are ISO 8601 strings. Routers before release 0.4.0 omit titles, display names in lists,
+// mutes, revisions and retentions.
 
-/** @typedef {"send" | "receive" | "manage"} Scope */
+/** @typedef {"send" | "receive" | "manage" | "self"} Scope */
 /** @typedef {"reader" | "member" | "admin" | "owner"} Role */
 /** @typedef {"SENT" | "DELIVERED" | "READ" | "LEFT" | "EXPIRED" | "FAILED" | "CANCELLED"} DeliveryState */
 /** @typedef {{name: string, scopes: Scope[], expires_at: string | null}} Identity */
@@ -19,6 +20,20 @@
  * @property {string} [text] present if the body is text
  * @property {string} [body_base64] present unless the body is exactly `text` in UTF-8
  * @property {boolean} [retracted]
+ * @property {string} [edited_at]
+ * @property {Reaction[]} [reactions]
+ * @property {StateCounts} [states] on request, for this peer's messages
+ */
+
+/** @typedef {{key: string, count: number, mine: boolean}} Reaction */
+/** @typedef {Partial<Record<DeliveryState, number>>} StateCounts the number of recipients in each state that has any */
+
+/**
+ * @typedef {object} HistoryPage
+ * @property {StoredMessage[]} messages
+ * @property {boolean} more
+ * @property {string | null} [revision] opaque; null before cluster format 15
+ * @property {number} [trimmed_up_to] the routers have deleted the messages up to this sequence
  */
 
 /**
@@ -62,7 +77,8 @@
 
 /**
  * @typedef {{conversation: string, name: string, group: boolean, active_at: string | null, last_message: StoredMessage | null,
- *     read_up_to: number, unread: number, unread_is_minimum: boolean}} Conversation
+ *     read_up_to: number, unread: number, unread_is_minimum: boolean, display_name?: string, revision?: string | null, muted?: boolean,
+ *     muted_until?: string | null}} Conversation
  */
 
 /**
@@ -71,12 +87,14 @@
  * @property {boolean} private
  * @property {"joined" | "shared"} history
  * @property {boolean} announcements
+ * @property {string} [title]
+ * @property {number} [retention_ms]
  * @property {number} members
  * @property {Role | null} role null if the caller is not a member
  * @property {number} visible_after the caller's membership shows the messages after this sequence
  */
 
-/** @typedef {{peer: string, since: string, role: Role}} Member */
+/** @typedef {{peer: string, display_name?: string, since: string, role: Role}} Member */
 
 /**
  * @typedef {object} AddedMembers
@@ -87,7 +105,7 @@
 /**
  * @typedef {{queue: string, private: boolean, paused: boolean, max_attempts: number, lease_ms: number, backoff_ms: number, members: number,
  *     workers: number, ready: number, delayed: number, scheduled: number, leased: number, dead: number, sent_total: number, confirmed_total: number,
- *     failed_total: number, expired_total: number, cancelled_total: number, oldest_ready_at: string | null}} QueueInfo
+ *     failed_total: number, expired_total: number, cancelled_total: number, oldest_ready_at: string | null, retention_ms?: number}} QueueInfo
  */
 
 /** @typedef {StoredMessage & JobStatus & {bytes: number}} ListedJob */

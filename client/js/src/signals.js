@@ -14,6 +14,9 @@ import { reportUnknown } from "./unknown-options.js";
  * @property {(typing: {conversation: string, peer: string, stopped: boolean}) => unknown} [onTyping] show it for 6 seconds
  * @property {(message: Content) => unknown} [onSent] gets what this peer sends through other clients
  * @property {(mark: {conversation: string, sequence: number}) => unknown} [onRead] gets what this peer marks as read through other clients
+ * @property {(change: {conversation: string}) => unknown} [onChanged] a message was retracted, edited or reacted to
+ * @property {(change: {conversation: string}) => unknown} [onGroupChanged] the settings, the members or this peer's invitation changed
+ * @property {(change: {conversation: string}) => unknown} [onMuteChanged] this peer set or ended a mute
  * @property {() => unknown} [onSync] earlier signals may be missing, so reload the conversation list
  */
 
@@ -29,6 +32,8 @@ export class Signals {
   #watch;
   /** @type {((id: string) => void) | undefined} */
   #onCancelledJob;
+  #forTimelines = false;
+  #unacknowledged = false;
 
   /**
    * @param {import("./connection.js").Connection} connection
@@ -42,14 +47,14 @@ export class Signals {
   }
 
   /** @param {Watch} watch */
-  select({ presenceOf: peers, onPresence, onTyping, onSent, onRead, onSync, ...unknown }) {
+  select({ presenceOf: peers, onPresence, onTyping, onSent, onRead, onChanged, onGroupChanged, onMuteChanged, onSync, ...unknown }) {
     reportUnknown("watch", unknown);
     const presenceOf = [...(peers ?? [])];
     // A router ends the session after a bad selection.
     if (presenceOf.length > PRESENCE_MAX || !presenceOf.every((name) => typeof name === "string" && NAME.test(name))) {
       throw new RangeError(`presenceOf must have at most ${PRESENCE_MAX} valid names`);
     }
-    this.#watch = { presenceOf, onPresence, onTyping, onSent, onRead, onSync };
+    this.#watch = { presenceOf, onPresence, onTyping, onSent, onRead, onChanged, onGroupChanged, onMuteChanged, onSync };
     this.resend();
   }
 
@@ -63,21 +68,32 @@ export class Signals {
     if (isNew && this.#connection.supportsFormat14) this.resend();
   }
 
+  /** Adds what timelines need to every selection. Returns true if the router has yet to acknowledge a selection. */
+  watchForTimelines() {
+    if (!this.#forTimelines) {
+      this.#forTimelines = this.#unacknowledged = true;
+      this.resend();
+    }
+    return this.#unacknowledged;
+  }
+
   resend() {
-    const { attached, supportsFormat14 } = this.#connection;
+    const { attached, supportsFormat14, supportsFormat15 } = this.#connection;
     const jobs = this.#onCancelledJob && supportsFormat14 ? { cancelled_jobs: true } : undefined;
-    if (!(this.#watch ?? jobs) || !attached) return;
-    const { onSent, onRead, onTyping, presenceOf } = this.#watch ?? {};
+    if (!(this.#watch ?? jobs ?? this.#forTimelines) || !attached) return;
+    const { onSent, onRead, onTyping, onChanged, onGroupChanged, onMuteChanged, presenceOf } = this.#watch ?? {};
+    const changes = supportsFormat15 && (onChanged ?? onGroupChanged ?? onMuteChanged ?? this.#forTimelines) ? { changes: true } : undefined;
+    const own = Boolean(onSent ?? onRead ?? this.#forTimelines);
     if (supportsQueues(attached)) {
-      this.#connection.send({ watch: { own_activity: Boolean(onSent ?? onRead), typing: Boolean(onTyping), presence_of: presenceOf, ...jobs } });
+      this.#connection.send({ watch: { own_activity: own, typing: Boolean(onTyping), presence_of: presenceOf, ...jobs, ...changes } });
     } else {
       this.#report(new PeerLinkError("UPGRADE_PENDING", "the leader does not support signals", { retryable: true }));
     }
   }
 
   /** @param {Signal} signal */
-  receive({ sent, read, typing, presence, watching, cancelled_job: job }) {
-    const { onSent, onRead, onTyping, onPresence, onSync } = this.#watch ?? {};
+  receive({ sent, read, typing, presence, watching, cancelled_job: job, changed, group_changed: group, mute_changed: mute }) {
+    const { onSent, onRead, onTyping, onPresence, onChanged, onGroupChanged, onMuteChanged, onSync } = this.#watch ?? {};
     if (sent && onSent) for (const index of sent.bodies.keys()) this.#notify(onSent, toContent(sent, index));
     if (read && onRead) this.#notify(onRead, { conversation: read.conversation, sequence: number(read.up_to_sequence) });
     if (typing && onTyping) this.#notify(onTyping, { conversation: typing.conversation, peer: typing.peer, stopped: typing.stopped ?? false });
@@ -86,7 +102,11 @@ export class Signals {
       const state = /** @type {Presence["state"]} */ (presence.state?.replace("PRESENCE_", "") ?? "UNKNOWN");
       this.#notify(onPresence, { peer: presence.peer, state, lastSeen });
     }
+    if (changed && onChanged) this.#notify(onChanged, changed);
+    if (group && onGroupChanged) this.#notify(onGroupChanged, group);
+    if (mute && onMuteChanged) this.#notify(onMuteChanged, mute);
     if (job) this.#onCancelledJob?.(`${job.queue}/${job.sequence}`);
+    if (watching) this.#unacknowledged = false;
     if (watching && onSync) this.#notify(onSync, undefined);
   }
 }

@@ -7,6 +7,7 @@ import { reportUnknown } from "./unknown-options.js";
  * @typedef {object} WebhookOptions
  * @property {WebhookMode} [mode] the default is `deliver` for a peer; an issuer's webhook is always `notify`
  * @property {number} [afterMs] with `notify`, how long a message must stay unconfirmed: from 1 s to 24 hours, by default 30 s
+ * @property {"delivered" | "read"} [until] with `notify`, the state that prevents the post; the default is `delivered`
  */
 
 /** @typedef {{secret: string, mode: WebhookMode}} WebhookSecret the secret starts with `whsec_`, and cannot be retrieved again */
@@ -19,6 +20,7 @@ import { reportUnknown } from "./unknown-options.js";
  * @property {string} url
  * @property {WebhookMode} mode
  * @property {number | null} after_ms
+ * @property {"delivered" | "read"} [until]
  * @property {boolean} paused the endpoint responded with 410
  * @property {string} created_at
  * @property {number} backlog with `deliver`, the unconfirmed inbox entries; with `notify`, the peers with a notification that is due
@@ -76,10 +78,10 @@ export class Webhook {
    * @param {WebhookOptions} [options]
    * @returns {Promise<WebhookSecret>}
    */
-  async set(url, { mode, afterMs, ...unknown } = {}) {
+  async set(url, { mode, afterMs, until, ...unknown } = {}) {
     reportUnknown("webhook.set", unknown);
     const after = afterMs === undefined ? undefined : `${positive("afterMs", afterMs)}ms`;
-    return this.#http.request("PUT", this.#path, { json: { url, mode, after } });
+    return this.#http.request("PUT", this.#path, { json: { url, mode, after, until } });
   }
 
   /**

@@ -1,0 +1,139 @@
+import { fromJson, parseId } from "../messages.js";
+
+/** @import { HistoryPage, Reaction, StateCounts, StoredMessage } from "../results.js" */
+
+/**
+ * A message that the routers have accepted. The object is replaced when the message changes.
+ * @typedef {Omit<import("../messages.js").Content, "expiresAt"> & {key: string, pending: false, retracted: boolean, reactions: Reaction[],
+ *     states: StateCounts | undefined}} TimelineMessage
+ */
+
+/** @typedef {{sequence: number, json: StoredMessage, message: TimelineMessage}} Entry */
+/** @typedef {{messages: StoredMessage[], verified: number, trimmedUpTo: number, hasOlder: boolean, hasNewer: boolean}} SavedWindow */
+
+const BODY_BYTES_MAX = 16 << 20;
+
+/**
+ * A bounded range of a conversation. Up to `verified`, it holds what the history returned. Later messages arrived live: they may be
+ * outdated or have gaps between them, so the next read replaces them.
+ */
+export class MessageWindow {
+  /** @type {Entry[]} oldest first; the array is replaced on every change */
+  entries = [];
+  verified = 0;
+  trimmedUpTo = 0;
+  hasOlder = false;
+  hasNewer = false;
+
+  /**
+   * @param {number} capacity
+   * @param {SavedWindow} [saved]
+   */
+  constructor(capacity, saved) {
+    this.capacity = capacity;
+    if (!saved) return;
+    const { messages, verified, trimmedUpTo, hasOlder, hasNewer } = saved;
+    Object.assign(this, { verified, trimmedUpTo, hasOlder, hasNewer });
+    this.#fit(messages.map((json) => entryOf(json)));
+  }
+
+  get first() {
+    return this.entries[0]?.sequence ?? 0;
+  }
+
+  get last() {
+    return Math.max(this.verified, this.entries.at(-1)?.sequence ?? 0);
+  }
+
+  /** @returns {SavedWindow} */
+  save() {
+    const { entries, verified, trimmedUpTo, hasOlder, hasNewer } = this;
+    return { messages: entries.map(({ json }) => json), verified, trimmedUpTo, hasOlder, hasNewer };
+  }
+
+  /**
+   * Adds a live message, unless the history has covered its position. Returns true if messages may be missing before it.
+   * @param {StoredMessage} json
+   */
+  addLive(json) {
+    const { sequence } = parseId(json.id);
+    if (this.hasNewer || sequence <= this.verified || this.entries.some((entry) => entry.sequence === sequence)) return false;
+    const leavesGap = sequence > this.last + 1;
+    this.#fit([...this.entries, entryOf(json)]);
+    return leavesGap;
+  }
+
+  /**
+   * Replaces the messages after a position.
+   * @param {number} after
+   * @param {HistoryPage} page `more` refers to later messages
+   * @param {Entry[]} asked the entries when the page was requested; the page cannot disprove a message that has arrived since
+   */
+  replaceAfter(after, page, asked) {
+    const known = new Map(this.entries.map((entry) => [entry.sequence, entry]));
+    const read = page.messages.map((json) => entryOf(json, known.get(parseId(json.id).sequence)));
+    const end = read.at(-1)?.sequence ?? after;
+    const disproved = new Set(page.more ? [] : asked);
+    this.verified = end;
+    this.#fit([...this.entries.filter((entry) => entry.sequence <= after || (entry.sequence > end && !disproved.has(entry))), ...read]);
+    this.#trim(page);
+  }
+
+  /** @param {HistoryPage} page the messages before the first one */
+  prepend(page) {
+    this.hasOlder = page.more;
+    this.#fit([...page.messages.map((json) => entryOf(json)), ...this.entries], "oldest");
+    this.#trim(page);
+  }
+
+  /** @param {HistoryPage} page changed messages, which come without states */
+  change(page) {
+    const changed = new Map(page.messages.map((json) => [json.id, json]));
+    const current = (/** @type {Entry} */ entry) => {
+      const json = changed.get(entry.json.id);
+      return json ? entryOf({ ...json, states: entry.json.states }, entry) : entry;
+    };
+    this.#fit(this.entries.map(current));
+    this.#trim(page);
+  }
+
+  /** @param {HistoryPage} page */
+  #trim({ trimmed_up_to: upTo = 0 }) {
+    if (this.entries.length > 0 && this.first <= upTo + 1) this.hasOlder = false;
+    this.entries = this.entries.filter(({ sequence }) => sequence > upTo);
+    this.verified = Math.max(this.verified, upTo);
+    this.trimmedUpTo = upTo;
+  }
+
+  /**
+   * @param {Entry[]} entries
+   * @param {"oldest" | "newest"} keep the end that stays if there are too many
+   */
+  #fit(entries, keep = "newest") {
+    this.entries = entries.sort((a, b) => a.sequence - b.sequence);
+    let bytes = entries.reduce((sum, { message }) => sum + message.body.length, 0);
+    while (entries.length > this.capacity || (bytes > BODY_BYTES_MAX && entries.length > 1)) {
+      const [{ sequence, message }] = entries.splice(keep === "newest" ? 0 : -1, 1);
+      bytes -= message.body.length;
+      if (keep === "newest") {
+        this.hasOlder = true;
+        this.verified = Math.max(this.verified, sequence);
+      } else {
+        this.hasNewer = true;
+        this.verified = Math.min(this.verified, sequence - 1);
+      }
+    }
+  }
+}
+
+/**
+ * @param {StoredMessage} json
+ * @param {Entry} [known] is returned if nothing changed, so that a view can keep its rendering
+ * @returns {Entry}
+ */
+function entryOf(json, known) {
+  if (known && JSON.stringify(known.json) === JSON.stringify(json)) return known;
+  const { id: key, retracted = false, reactions = [], states } = json;
+  const content = fromJson(json);
+  return { sequence: content.sequence, json, message: { ...content, key, pending: false, retracted, reactions, states } };
+}

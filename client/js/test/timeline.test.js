@@ -1,0 +1,105 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { eventually, FakeCluster } from "./support/fake.js";
+
+const stored = (sequence, text, sender = "bob") => ({ id: `alice~bob/${sequence}`, sender, text, content_type: "text/plain" });
+const page = (messages, revision = "r1") => Response.json({ messages, more: false, revision });
+const problem = (code) => Response.json({ code }, { status: 400, headers: { "Content-Type": "application/problem+json" } });
+
+/** Opens a timeline whose HTTP requests wait until the test responds. */
+async function open(t, { format = 15, ...options } = {}) {
+  const cluster = new FakeCluster();
+  cluster.attached.supported_format = format;
+  const calls = [];
+  const fetch = async (url) =>
+    url.pathname === "/v1/me" ? Response.json({ name: "alice", scopes: ["receive"] }) : new Promise((resolve) => calls.push({ resolve }));
+  const client = await cluster.connect(t, { fetch });
+  const timeline = client.timeline("Bob", options);
+  const next = () => eventually(() => calls.length > 0).then(() => calls.shift());
+  const read = async (...responses) => {
+    const done = timeline.refresh();
+    for (const response of responses) (await next()).resolve(typeof response === "function" ? response() : response);
+    await done;
+  };
+  return { cluster, client, timeline, read, texts: () => timeline.items.map(({ text }) => text) };
+}
+
+test("a late delivery does not undo an edit, and a late page does not drop a delivery", async (t) => {
+  const { cluster, read, texts } = await open(t);
+  await read(page([stored(1, "edited")]));
+  await read(() => (cluster.socket.deliver(1, ["original", "second"]), page([])));
+  assert.deepEqual(texts(), ["edited", "second"]);
+
+  await read(page([stored(2, "second, edited")]));
+  assert.deepEqual(texts(), ["edited", "second, edited"]);
+});
+
+test("an expired revision reloads, and the next read removes a late delivery of an erased message", async (t) => {
+  const { cluster, read, texts } = await open(t);
+  await read(page([stored(1, "erased")]));
+  await read(page([], "r2"), problem("REVISION_EXPIRED"), page([], "r2"));
+  assert.deepEqual(texts(), []);
+
+  cluster.socket.deliver(1, ["erased"]);
+  await read(page([], "r2"));
+  assert.deepEqual(texts(), []);
+});
+
+test("a send appears once if the history overtakes its outcome, and a resumed one keeps its idempotency key", async (t) => {
+  const { cluster, timeline, read, texts } = await open(t);
+  await read(page([]));
+  void timeline.send("hi");
+  void timeline.send("hi");
+  await read(page([stored(1, "hi", "alice")]));
+  assert.deepEqual(timeline.items.map(({ pending }) => pending), [false, true]);
+
+  const resumed = await open(t, { saved: timeline.save() });
+  const keys = ({ socket }) => socket.sent("requests").flatMap(({ requests }) => requests.map(({ send }) => send.idempotency_key));
+  assert.deepEqual(resumed.texts(), texts());
+  assert.equal(new Set(keys(cluster)).size, 2);
+  assert.deepEqual(keys(resumed.cluster), keys(cluster));
+});
+
+test("a refused send stays until it is discarded", async (t) => {
+  const { timeline } = await open(t);
+  assert.equal(await timeline.send("x".repeat(1_001)), undefined);
+  assert.equal(timeline.items[0].error.code, "BODY_TOO_LARGE");
+  timeline.discard(timeline.items[0].key);
+  assert.deepEqual(timeline.items, []);
+});
+
+test("the list is bounded, and a foreign or damaged state is ignored", async (t) => {
+  const { cluster, client, timeline, read, texts } = await open(t, { maxMessages: 2 });
+  await read(page([]));
+  cluster.socket.deliver(1, ["a", "b", "c"]);
+  assert.deepEqual([texts(), timeline.hasOlder], [["b", "c"], true]);
+
+  for (const saved of [timeline.save(), "{"]) {
+    const other = client.timeline("carol", { saved });
+    other.close();
+    assert.deepEqual(other.items, []);
+  }
+});
+
+test("an older router is not asked for changes, and the timeline reloads instead", async (t) => {
+  const { cluster, read, texts } = await open(t, { format: 14 });
+  await read(problem("BAD_REQUEST"), page([stored(1, "secret")], null));
+  await read(page([{ ...stored(1, ""), retracted: true }], null));
+  assert.deepEqual(texts(), [""]);
+  assert.deepEqual(cluster.socket.sent("watch"), [{ own_activity: true, typing: false }]);
+});
+
+test("an older relay's refusal of the selection does not end the client", async (t) => {
+  const { cluster } = await open(t);
+  await cluster.breakStream({ error: { code: "BAD_REQUEST", message: "the frame does not match ClientFrame: Cannot find field: changes in message" } });
+  await cluster.breakStream();
+  assert.deepEqual(cluster.sockets.map((socket) => socket.sent("watch")[0].changes), [true, undefined, true]);
+});
+
+test("a reaction key that a URL would resolve is refused", async (t) => {
+  const { http } = (await open(t)).client;
+  for (const key of ["", ".", "..", [".."], undefined]) {
+    await assert.rejects(http.react("alice~bob/1", key), TypeError);
+    await assert.rejects(http.unreact("alice~bob/1", key), TypeError);
+  }
+});
