@@ -44,7 +44,7 @@ test("two users chat and see the ticks change, and one goes offline and catches 
 
 test("a group shows each recipient's state, and its owner manages it", async (t) => {
   const owner = await register(t, "owner");
-  const guest = await register(t, "guest", { expected: /status of 403/ });
+  const guest = await register(t, "guest", { expected: /status of 40[34]/ });
   const absent = await program(t, "absent");
 
   await click(owner, "New conversation");
@@ -73,9 +73,7 @@ test("a group shows each recipient's state, and its owner manages it", async (t)
   const roles = async () => (await owner.locator("dialog li").count()) + " " + (await owner.getByLabel("Role of guest").inputValue());
   await eventually(roles, "2 reader");
   await assert.rejects(absent.http.joinGroup("team"));
-  await say(guest, "may I?");
-  await guest.getByRole("img", { name: "Not sent" }).waitFor();
-  await click(guest, "Discard");
+  await guest.getByText("You are a reader in this group").waitFor();
 
   await click(guest, "Members");
   await click(guest, "Leave group");
@@ -134,13 +132,22 @@ test("the keyboard alone finds a peer in the directory and sends a message", asy
 
 test("errors name their cause", async (t) => {
   await newToken("taken");
-  const page = await open(t, { expected: /status of 40[149]/ });
+  const page = await open(t, { expected: /status of 40[1349]/ });
   await page.getByLabel("Name", { exact: true }).fill("taken");
   await click(page, "Register");
   assert.match(await page.getByRole("alert").textContent(), /taken|another/);
   await signIn(page, await newToken("lost"));
   await startChat(page, "nobody");
   await page.getByText("You cannot write to nobody").waitFor();
+
+  const hermit = await program(t, "hermit");
+  await hermit.send("lost", "do not reply");
+  await hermit.http.request("PUT", "/v1/blocked/lost");
+  await conversation(page, "hermit").click();
+  await say(page, "may I?");
+  await page.getByRole("img", { name: "Not sent" }).waitFor();
+  await click(page, "Discard");
+  await eventually(() => texts(page), ["do not reply"]);
 });
 
 test("a queue is not presented as a group", async (t) => {

@@ -27,8 +27,8 @@ export async function open(t, { url = urls[0], path = "", expected = /$^/, ...pr
   context.on("console", (message) => {
     const line = `${message.text()} ${message.location().url}`;
     const network = /^(Failed to load resource|WebSocket connection to)/.test(line);
-    // Any router answers with 503 during an election, which a busy machine can cause at any time.
-    if (message.type() === "error" && !(network && (expected.test(line) || line.includes("status of 503")))) errors.push(line);
+    // Any router answers with 503 during an election, which a busy machine can cause at any time. 410 tells a timeline to reload.
+    if (message.type() === "error" && !(network && (expected.test(line) || /status of (503|410)/.test(line)))) errors.push(line);
   });
   t.after(async () => {
     await context.close();

@@ -34,7 +34,8 @@ function ProfileForm({ http }) {
   const profile = usePoll(() => http.profile(), []);
   const save = useAction(async (/** @type {SubmitEvent} */ event) => {
     const { display_name, description, ...checked } = fieldsOf(event);
-    await ("listed" in checked ? http.setProfile({ display_name, description, tags: profile.data?.tags }) : http.deleteProfile());
+    const details = { display_name, description, tags: profile.data?.tags, listed: "listed" in checked };
+    await (details.listed || display_name || description ? http.setProfile(details) : http.deleteProfile());
     await http.hidePresence(!("presence" in checked));
     toast("Your profile is saved.");
   });
@@ -42,7 +43,7 @@ function ProfileForm({ http }) {
     profile,
     ({ display_name, description, listed, presence_hidden }) => html`
       <form class="stack" onSubmit=${save.run}>
-        <label class="check"><input name="listed" type="checkbox" defaultChecked=${listed} />List me in the directory, with these details</label>
+        <label class="check"><input name="listed" type="checkbox" defaultChecked=${listed} />List me in the directory</label>
         <div class="row fields">
           <label>Display name<input name="display_name" defaultValue=${display_name} /></label>
           <label>Description<input name="description" defaultValue=${description} /></label>

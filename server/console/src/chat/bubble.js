@@ -1,13 +1,16 @@
-import { html, useEffect, useMemo, useRef } from "htm/preact";
+import { html, useEffect, useMemo, useRef, useState } from "htm/preact";
 import { clock, dateTime } from "../lib/format.js";
-import { hueOf } from "../ui/avatar.js";
+import { usePoll } from "../lib/hooks.js";
+import { hueOf, named } from "../ui/avatar.js";
 import { Icon, IconButton } from "../ui/icon.js";
 import { describe } from "../ui/states.js";
-import { excerpt } from "./message.js";
+import { toastError } from "../ui/toasts.js";
+import { excerpt, fromContent } from "./message.js";
 
-/** @import { ChatMessage } from "./message.js" */
-/** @import { Status } from "./statuses.js" */
+/** @import { HttpApi, PendingMessage, Reaction, StateCounts, Status, Timeline, TimelineMessage } from "peerlink" */
+/** @typedef {Map<string, string | undefined>} Names display names by peer */
 
+const RECIPIENTS_MAX = 1_000;
 const NAMES_SHOWN_MAX = 5;
 
 /** @type {Record<string, string>} */
@@ -22,61 +25,65 @@ const WORDS = {
 };
 
 /**
- * @param {{message: ChatMessage, own: boolean, first: boolean, group: boolean, quoted?: ChatMessage, status?: Status,
- *     statuses: import("./statuses.js").Statuses, onReply?: (message: ChatMessage) => void,
- *     onRetract: (message: ChatMessage) => void}} props `first` starts a sender's block; a reader has no `onReply`
+ * @param {{session: import("./session.js").ChatSession, message: TimelineMessage, first: boolean, kind: string, quoted?: TimelineMessage,
+ *     names?: Names, readOnly: boolean, onAction: (action: import("./message-dialog.js").Action) => void}} props `first` starts a sender's block
  */
-export function Bubble({ message, own, first, group, quoted, status, statuses, onReply, onRetract }) {
-  const { id, sender, sentAt, text, note, code, headers, inReplyTo, retracted } = message;
-  const element = useRef(/** @type {HTMLElement | null} */ (null));
-  useEffect(() => {
-    if (!own || !element.current) return undefined;
-    const observer = new IntersectionObserver((changes) => statuses.setVisible(id, changes.at(-1)?.isIntersecting ?? false));
-    observer.observe(element.current);
-    return () => {
-      observer.disconnect();
-      statuses.forget(id);
-    };
-  }, [id]);
-
-  return useMemo(
-    () => html`
-      <li ref=${element} class=${`message${own ? " own" : ""}${first ? " first" : ""}`} data-id=${id}>
+export function Bubble({ session: { http, name: self }, message, first, kind, quoted, names, readOnly, onAction }) {
+  return useMemo(() => {
+    const { id, sender, sentAt, editedAt, inReplyTo, retracted, reactions, states } = message;
+    const { text, note, code, headers } = fromContent(message);
+    const own = sender === self;
+    const explained = states && (kind !== "peer" || retracted || states.FAILED || states.EXPIRED || states.CANCELLED);
+    const action = (/** @type {string} */ icon, /** @type {string} */ verb) =>
+      !retracted && html`<${IconButton} icon=${icon} label=${verb} onClick=${() => onAction({ verb, message })} />`;
+    const reaction = (/** @type {Reaction} */ { key, count, mine }) => html`
+      <button key=${key} class="reaction" aria-pressed=${mine} onClick=${() => (mine ? http.unreact(id, key) : http.react(id, key)).catch(toastError)}>
+        <bdi>${key}</bdi> ${count}
+      </button>
+    `;
+    return html`
+      <li class=${`message${own ? " own" : ""}${first ? " first" : ""}`} data-id=${id} tabindex="-1">
         <div class="bubble">
           <div class="bubble-body">
-            <b class=${group && first && !own ? "sender" : "visually-hidden"} style=${{ "--hue": String(hueOf(sender)) }}>${sender}</b>
-            ${inReplyTo && html`<blockquote>${quoted ? quotation(quoted) : `Reply to ${inReplyTo}`}</blockquote>`}
+            <b class=${kind !== "peer" && first && !own ? "sender" : "visually-hidden"} style=${{ "--hue": String(hueOf(sender)) }}>
+              ${named(sender, names?.get(sender))}
+            </b>
+            ${inReplyTo && html`<blockquote>${quoted ? quotation(quoted, names) : `Reply to ${inReplyTo}`}</blockquote>`}
             ${text && html`<p class=${code ? "text mono" : "text"} dir="auto">${text}</p>`}
             ${note && html`<p class="text omitted">${note}</p>`}
             ${headers.length > 0 && html`<dl class="headers">${headers.map(([name, value]) => html`<dt>${name}</dt><dd>${value}</dd>`)}</dl>`}
           </div>
-          <span class="meta"><time title=${dateTime(sentAt)}>${clock(sentAt)}</time>${own && ticks(status)}</span>
+          <span class="meta">
+            ${editedAt && html`<span title=${dateTime(editedAt)}>edited</span>`}
+            <time title=${dateTime(sentAt)}>${clock(sentAt)}</time>${own && ticks(states)}
+          </span>
         </div>
         <div class="actions">
-          ${onReply && !retracted && html`<${IconButton} icon="reply" label="Reply" onClick=${() => onReply(message)} />`}
-          ${own && !retracted && html`<${IconButton} icon="trash" label="Retract" onClick=${() => onRetract(message)} />`}
+          ${kind !== "queue" && action("react", "React")}
+          ${!readOnly && action("reply", "Reply")}
+          ${own && !readOnly && !note && kind !== "queue" && action("edit", "Edit")}
+          ${own && action("trash", "Retract")}
           <a class="icon-button" href=${`#/trace/${id}`} title="Trace" aria-label="Trace"><${Icon} name="trace" /></a>
         </div>
-        ${status && (group || retracted || hasFailure(status) || isCancelled(status)) && html`<p class="receipts">${recipientsText(status)}</p>`}
+        ${reactions.length > 0 && html`<div class="reactions">${reactions.map(reaction)}</div>`}
+        ${explained && html`<${Recipients} http=${http} message=${message} names=${names} />`}
       </li>
-    `,
-    [message, first, group, quoted, status, onReply],
-  );
+    `;
+  }, [message, first, kind, quoted, names, readOnly]);
 }
 
-/** @param {ChatMessage} message */
-export function quotation(message) {
-  return html`<b>${message.sender}</b> <bdi class=${message.retracted ? "omitted" : undefined}>${excerpt(message)}</bdi>`;
+/**
+ * @param {TimelineMessage} message
+ * @param {Names} [names]
+ */
+export function quotation(message, names) {
+  const { sender, retracted } = message;
+  return html`<b title=${sender}><bdi>${names?.get(sender) || sender}</bdi></b> <bdi class=${retracted ? "omitted" : undefined}>${excerpt(fromContent(message))}</bdi>`;
 }
 
-/** @param {{unsent: import("./session.js").Unsent, session: import("./session.js").ChatSession}} props */
-export function UnsentBubble({ unsent, session }) {
-  const { text, error } = unsent;
-  const uncertain = /** @type {{code?: string} | undefined} */ (error)?.code === "OUTCOME_UNKNOWN";
-  const again = () => {
-    session.discard(unsent);
-    void session.send(unsent);
-  };
+/** @param {{unsent: PendingMessage, timeline: Timeline}} props */
+export function UnsentBubble({ unsent: { key, text, error }, timeline }) {
+  const uncertain = error?.code === "OUTCOME_UNKNOWN";
   return html`
     <li class="message own">
       <div class="bubble">
@@ -87,8 +94,8 @@ export function UnsentBubble({ unsent, session }) {
         ? html`
             <p class="receipts bad" role="alert">
               ${describe(error)}
-              <button class="button small" onClick=${again}>Send again</button>
-              <button class="button small" onClick=${() => session.discard(unsent)}>Discard</button>
+              <button class="button small" onClick=${() => timeline.retry(key)}>Send again</button>
+              <button class="button small" onClick=${() => timeline.discard(key)}>Discard</button>
             </p>
           `
         : null}
@@ -96,19 +103,15 @@ export function UnsentBubble({ unsent, session }) {
   `;
 }
 
-const hasFailure = (/** @type {Status} */ { recipients }) => recipients.some(({ state }) => state === "FAILED" || state === "EXPIRED");
-const isCancelled = (/** @type {Status} */ { recipients }) => recipients.some(({ state }) => state === "CANCELLED");
-
 /**
  * The state that all recipients have reached, apart from those that left the group.
- * @param {Status | undefined} status
+ * @param {StateCounts} [states]
  */
-function ticks(status) {
-  if (status && hasFailure(status)) return mark("failed", "alert", "Not delivered");
-  if (status && isCancelled(status)) return mark("cancelled", "cancel", "Cancelled");
-  const states = status && !status.more ? status.recipients.map(({ state }) => state).filter((state) => state !== "LEFT") : [];
-  if (states.length === 0 || states.includes("SENT")) return mark("sent", "check", "Sent");
-  return states.includes("DELIVERED") ? mark("delivered", "checks", "Delivered") : mark("read", "checks", "Read");
+function ticks({ SENT, DELIVERED, READ, FAILED, EXPIRED, CANCELLED } = {}) {
+  if (FAILED || EXPIRED) return mark("failed", "alert", "Not delivered");
+  if (CANCELLED) return mark("cancelled", "cancel", "Cancelled");
+  if (SENT || !(DELIVERED || READ)) return mark("sent", "check", "Sent");
+  return DELIVERED ? mark("delivered", "checks", "Delivered") : mark("read", "checks", "Read");
 }
 
 /**
@@ -120,10 +123,30 @@ function mark(state, icon, label) {
   return html`<span class=${`ticks ${state}`} role="img" title=${label} aria-label=${label}><${Icon} name=${icon} /></span>`;
 }
 
-/** @param {Status} status */
-function recipientsText({ recipients, more }) {
+/**
+ * Names the recipients in each state. That takes a request, so it waits until the line is on the screen.
+ * @param {{http: HttpApi, message: TimelineMessage, names?: Names}} props
+ */
+function Recipients({ http, message: { id, states }, names }) {
+  const element = useRef(/** @type {HTMLElement | null} */ (null));
+  const [seen, setSeen] = useState("");
+  useEffect(() => {
+    const observer = new IntersectionObserver((changes) => changes.at(-1)?.isIntersecting && setSeen(JSON.stringify(states)));
+    if (element.current) observer.observe(element.current);
+    return () => observer.disconnect();
+  }, [states]);
+  const { data, error } = usePoll(async () => (seen ? http.status(id, { limit: RECIPIENTS_MAX }) : undefined), [seen]);
+  const counts = Object.entries(states ?? {}).map(([state, count]) => `${WORDS[state]} ${count}`);
+  return html`<p ref=${element} class="receipts">${data && !error ? recipientsText(data, names) : counts.join(" · ")}</p>`;
+}
+
+/**
+ * @param {Status} status
+ * @param {Names} [displayNames]
+ */
+function recipientsText({ recipients, more }, displayNames) {
   const parts = Object.entries(WORDS).flatMap(([state, words]) => {
-    const names = recipients.filter((each) => each.state === state).map(({ peer, reason }) => (reason ? `${peer} (${reason})` : peer));
+    const names = recipients.filter((each) => each.state === state).map(({ peer, reason }) => (displayNames?.get(peer) || peer) + (reason ? ` (${reason})` : ""));
     const others = names.length > NAMES_SHOWN_MAX ? ` and ${names.length - NAMES_SHOWN_MAX} more` : "";
     return names.length > 0 ? [`${words} ${names.slice(0, NAMES_SHOWN_MAX).join(", ")}${others}`] : [];
   });

@@ -1,17 +1,18 @@
 import { html, useLayoutEffect, useRef, useState } from "htm/preact";
 import { valueOf } from "../ui/forms.js";
 import { Icon, IconButton } from "../ui/icon.js";
+import { toastError } from "../ui/toasts.js";
 import { quotation } from "./bubble.js";
 import { ScheduleDialog } from "./schedule-dialog.js";
 
 const TYPING_REPEAT_MS = 3_000;
 
 /**
- * @param {{session: import("./session.js").ChatSession, thread: import("./thread.js").Thread,
- *     replyTo?: import("./message.js").ChatMessage, endReply: () => void}} props
+ * @param {{session: import("./session.js").ChatSession, timeline: import("peerlink").Timeline, isQueue: boolean,
+ *     replyTo?: import("peerlink").TimelineMessage, endReply: () => void}} props
  */
-export function Composer({ session, thread, replyTo, endReply }) {
-  const { name } = thread;
+export function Composer({ session, timeline, isQueue, replyTo, endReply }) {
+  const { name } = timeline;
   const input = useRef(/** @type {HTMLTextAreaElement | null} */ (null));
   const signalledAt = useRef(-Infinity);
   const [, setEdits] = useState(0);
@@ -20,7 +21,7 @@ export function Composer({ session, thread, replyTo, endReply }) {
   useLayoutEffect(() => {
     // On a phone, the focus would cover the thread with the keyboard.
     if (replyTo || matchMedia("(pointer: fine)").matches) input.current?.focus();
-  }, [replyTo]);
+  }, [replyTo?.id]);
 
   const setText = (/** @type {string} */ value) => {
     if (value) session.drafts.set(name, value);
@@ -30,7 +31,7 @@ export function Composer({ session, thread, replyTo, endReply }) {
   const onInput = (/** @type {Event} */ event) => {
     const stopped = valueOf(event) === "";
     setText(valueOf(event));
-    if (thread.isQueue || !session.connected || (!stopped && performance.now() - signalledAt.current < TYPING_REPEAT_MS)) return;
+    if (isQueue || !session.connected || (!stopped && performance.now() - signalledAt.current < TYPING_REPEAT_MS)) return;
     signalledAt.current = stopped ? -Infinity : performance.now();
     // A lost signal needs no report.
     session.http.typing(name, { stopped }).catch(() => {});
@@ -44,8 +45,7 @@ export function Composer({ session, thread, replyTo, endReply }) {
     event.preventDefault();
     const draft = session.drafts.get(name) ?? "";
     if (!draft.trim()) return;
-    thread.jumpToNewest();
-    void session.send({ to: name, text: draft, inReplyTo: replyTo?.id });
+    timeline.send(draft, { inReplyTo: replyTo?.id }).catch(toastError);
     clear();
   };
   const onKeyDown = (/** @type {KeyboardEvent} */ event) => {
@@ -59,12 +59,12 @@ export function Composer({ session, thread, replyTo, endReply }) {
       ${replyTo &&
       html`
         <div class="replying">
-          <blockquote>Reply to ${quotation(thread.current(replyTo))}</blockquote>
+          <blockquote>Reply to ${quotation(replyTo)}</blockquote>
           <${IconButton} icon="close" label="Cancel the reply" onClick=${endReply} />
         </div>
       `}
       <div class="row">
-        <textarea ref=${input} rows="1" dir="auto" aria-label="Message" placeholder=${`${thread.isQueue ? "Add a job to" : "Message"} ${name}`}
+        <textarea ref=${input} rows="1" dir="auto" aria-label="Message" placeholder=${`${isQueue ? "Add a job to" : "Message"} ${name}`}
           value=${text} onInput=${onInput} onKeyDown=${onKeyDown} />
         <${IconButton} icon="clock" label="Send later" disabled=${!text.trim()} onClick=${() => setScheduling(true)} />
         <button class="button primary send" aria-label="Send" disabled=${!text.trim()}><${Icon} name="send" /></button>

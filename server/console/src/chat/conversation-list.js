@@ -1,8 +1,10 @@
 import { html, useEffect, useLayoutEffect, useRef, useState } from "htm/preact";
 import { clockOrDate } from "../lib/format.js";
 import { useStore } from "../lib/hooks.js";
-import { Avatar } from "../ui/avatar.js";
+import { Avatar, named } from "../ui/avatar.js";
+import { Icon } from "../ui/icon.js";
 import { Empty, Failure, Loading } from "../ui/states.js";
+import { isMuted } from "./conversations.js";
 
 /** @import { ChatSession } from "./session.js" */
 
@@ -53,7 +55,8 @@ export function ConversationList({ session, open }) {
  * @param {import("./conversations.js").Conversation} conversation
  * @param {boolean} selected
  */
-function row({ activity, name: self }, { name, group, activeAt, lastSender, lastRetracted, preview, unread, unreadIsMinimum }, selected) {
+function row({ activity, name: self }, conversation, selected) {
+  const { name, displayName, group, activeAt, lastSender, lastRetracted, preview, unread, unreadIsMinimum } = conversation;
   const [typist] = activity.typingIn(name);
   const author = lastSender === self ? "You: " : group && lastSender ? `${lastSender}: ` : "";
   // A group may have messages that this member cannot see.
@@ -62,9 +65,9 @@ function row({ activity, name: self }, { name, group, activeAt, lastSender, last
   return html`
     <li key=${name}>
       <a class=${unread > 0 ? "conversation unread" : "conversation"} href=${`#/chat/${name}`} aria-current=${selected ? "true" : undefined}>
-        <${Avatar} name=${name} group=${group} online=${!group && activity.isOnline(name)} />
-        <b>${name}</b>
-        <time>${activeAt > 0 && clockOrDate(activeAt)}</time>
+        <${Avatar} name=${name} label=${displayName} group=${group} online=${!group && activity.isOnline(name)} />
+        <b>${named(name, displayName)}</b>
+        <time>${isMuted(conversation) && html`<span role="img" aria-label="Muted"><${Icon} name="muted" /></span>`}${activeAt > 0 && clockOrDate(activeAt)}</time>
         ${typist
           ? html`<span class="preview typing">${group ? `${typist} is typing…` : "typing…"}</span>`
           : html`<span class="preview">${author}<bdi class=${lastRetracted ? "omitted" : undefined}>${preview || none}</bdi></span>`}

@@ -1,12 +1,15 @@
 import { isTemporary, Refresher } from "../lib/refresher.js";
 import { Store } from "../lib/store.js";
-import { excerpt, fromJson, RETRACTED_NOTE, retracts } from "./message.js";
+import { excerpt, fromJson } from "./message.js";
 
 /** @import { ChatMessage } from "./message.js" */
 
 /**
  * @typedef {object} Conversation
  * @property {string} name
+ * @property {string} [displayName]
+ * @property {boolean} [muted]
+ * @property {string | null} [mutedUntil]
  * @property {boolean} group
  * @property {number} activeAt
  * @property {number} lastSequence
@@ -19,7 +22,6 @@ import { excerpt, fromJson, RETRACTED_NOTE, retracts } from "./message.js";
  */
 
 const PAGE = 100;
-const RETRACTED = { preview: RETRACTED_NOTE, lastRetracted: true };
 
 /** The loaded part of a peer's conversation list. Live messages update it, and the routers' list corrects it. */
 export class Conversations extends Store {
@@ -101,46 +103,30 @@ export class Conversations extends Store {
     if (!known || known.readUpTo >= sequence) return;
     if (sequence >= known.lastSequence) return this.#put({ ...known, readUpTo: sequence, unread: 0, unreadIsMinimum: false });
     this.#put({ ...known, readUpTo: sequence });
-    this.#recount(known);
+    this.reread(name);
   }
 
   /**
-   * @param {string} name
-   * @param {import("./message.js").Retraction} retraction
+   * Refreshes the list down to this conversation.
+   * @param {string} [name] the default is the last loaded one
    */
-  retract(name, retraction) {
-    const known = this.#byName.get(name);
-    // A message that was retracted before its delivery never arrives live.
-    if (!known || retraction.lastSequence > known.lastSequence) this.refresh();
-    if (!known) return;
-    if (retracts(retraction, { sender: known.lastSender, sequence: known.lastSequence })) this.#put({ ...known, ...RETRACTED });
-    if (known.unread > 0) this.#recount(known);
-  }
-
-  /** @param {string} name */
-  remove(name) {
-    this.#byName.delete(name);
-    this.#sorted = undefined;
-    this.changed();
-  }
-
-  /**
-   * Refreshes the list down to this conversation, because only the routers know which of its messages are unread.
-   * @param {Conversation} conversation
-   */
-  #recount({ activeAt }) {
-    this.#refreshedTo = Math.min(this.#refreshedTo, activeAt);
+  reread(name = this.items.at(-1)?.name ?? "") {
+    this.#refreshedTo = Math.min(this.#refreshedTo, this.get(name)?.activeAt ?? Infinity);
     this.refresh();
   }
 
   async #loadNewest() {
     const readBackTo = this.#refreshedTo;
-    // A recount during this refresh lowers it for the next one.
+    // A reread during this refresh lowers it for the next one.
     this.#refreshedTo = Infinity;
+    const before = this.items;
     try {
       const first = await this.#loadPage(undefined);
       let page = first;
-      while (page.cursor && page.oldest > readBackTo) page = await this.#loadPage(page.cursor);
+      while (page.cursor && page.oldest >= readBackTo) page = await this.#loadPage(page.cursor);
+      // What the pages covered and did not replace has left the list.
+      for (const old of before) if (this.get(old.name) === old && (!page.cursor || old.activeAt > page.oldest)) this.#byName.delete(old.name);
+      this.#sorted = undefined;
       if (!this.loaded || !page.cursor) this.#cursor = page.cursor;
       this.#refreshedTo = Math.min(this.#refreshedTo, first.newest);
       this.loaded = true;
@@ -167,11 +153,10 @@ export class Conversations extends Store {
   /** @param {Conversation} listed */
   #merge(listed) {
     const known = this.#byName.get(listed.name);
-    // A live message, a read mark or a retraction can overtake the response.
+    // A live message or a read mark can overtake the response.
     if (known && listed.lastSequence > 0 && known.lastSequence > listed.lastSequence) return this.refresh();
     const readUpTo = Math.max(listed.readUpTo, known?.readUpTo ?? 0);
-    const retracted = known?.lastRetracted && known.lastSequence === listed.lastSequence ? RETRACTED : {};
-    this.#put({ ...listed, ...retracted, readUpTo, unread: Math.max(0, Math.min(listed.unread, listed.lastSequence - readUpTo)) });
+    this.#put({ ...listed, readUpTo, unread: Math.max(0, Math.min(listed.unread, listed.lastSequence - readUpTo)) });
   }
 
   /** @param {Conversation} conversation */
@@ -181,6 +166,12 @@ export class Conversations extends Store {
     this.changed();
   }
 }
+
+/**
+ * No signal reports that a mute has run out.
+ * @param {Conversation} conversation
+ */
+export const isMuted = ({ muted, mutedUntil }) => muted && (!mutedUntil || Date.parse(mutedUntil) > Date.now());
 
 /** @param {ChatMessage | undefined} message */
 function lastOf(message) {
@@ -195,6 +186,9 @@ function lastOf(message) {
 function conversationOf(json) {
   return {
     name: json.name,
+    displayName: json.display_name,
+    muted: json.muted,
+    mutedUntil: json.muted_until,
     group: json.group,
     activeAt: Date.parse(json.active_at) || 0,
     ...lastOf(json.last_message ? fromJson(json.last_message) : undefined),

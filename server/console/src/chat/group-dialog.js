@@ -1,14 +1,14 @@
 import { html } from "htm/preact";
 import { useAction, usePages, usePoll } from "../lib/hooks.js";
 import { go } from "../lib/route.js";
-import { Avatar } from "../ui/avatar.js";
+import { Avatar, named } from "../ui/avatar.js";
 import { ConfirmButton, Dialog } from "../ui/dialog.js";
 import { fieldsOf, Pager, valueOf, VERBATIM } from "../ui/forms.js";
 import { ErrorNote, polled } from "../ui/states.js";
 import { toast } from "../ui/toasts.js";
 import { hidesMembers } from "./group-settings.js";
 
-/** @typedef {{peer: string, role: string}} Member */
+/** @typedef {import("peerlink").Member} Member */
 
 const PAGE = 50;
 const ROLES = ["reader", "member", "admin", "owner"];
@@ -24,7 +24,7 @@ const WARNINGS = {
 export function GroupDialog({ session, group, kind, info, onClose }) {
   const { http, name: self } = session;
   const pages = usePages();
-  const members = usePoll(() => http.members(group, { after: pages.after, limit: PAGE }), [pages.after]);
+  const members = usePoll(() => http.members(group, { after: pages.after, limit: PAGE }), [pages.after, session.groupChanges]);
   /** @type {string | undefined} */
   const ownRole = members.data?.members.find((/** @type {Member} */ { peer }) => peer === self)?.role ?? info?.role ?? undefined;
   // In a queue, the peer's own role may be on another page. The controls then stay, and the router decides.
@@ -42,14 +42,14 @@ export function GroupDialog({ session, group, kind, info, onClose }) {
   });
   const exit = async (/** @type {string} */ method, /** @type {string} */ path) => {
     await http.request(method, `/v1/${kind}s/${group}${path}`);
-    session.conversations.remove(group);
+    session.conversations.reread(group);
     go("chat");
   };
 
-  const entry = (/** @type {Member} */ { peer, role }) => html`
+  const entry = (/** @type {Member} */ { peer, display_name, role }) => html`
     <li key=${peer}>
-      <${Avatar} name=${peer} />
-      <span class="two-lines"><b>${peer}${peer === self && html` <span class="muted">you</span>`}</b></span>
+      <${Avatar} name=${peer} label=${display_name} />
+      <span class="two-lines"><b>${named(peer, display_name)}${peer === self && html` <span class="muted">you</span>`}</b></span>
       ${mayManage && peer !== self
         ? html`
             <select aria-label=${`Role of ${peer}`} value=${role}

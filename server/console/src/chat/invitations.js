@@ -1,17 +1,17 @@
 import { html } from "htm/preact";
-import { usePoll } from "../lib/hooks.js";
+import { usePoll, useStore } from "../lib/hooks.js";
 import { go } from "../lib/route.js";
 import { ActionButton } from "../ui/toasts.js";
 
-/** Routers send no signal for an invitation. */
-const POLL_MS = 5_000;
+/** Before cluster format 15, routers send no signal for an invitation. */
+const POLL_MS = 30_000;
 const SHOWN_MAX = 3;
 
 /** @param {{session: import("./session.js").ChatSession}} props */
 export function Invitations({ session }) {
-  const { http, conversations } = session;
+  const { http, conversations } = useStore(session);
   const load = async () => (session.connected ? (await http.request("GET", "/v1/invitations", { query: { limit: SHOWN_MAX } })).invitations : []);
-  const { data = [], reload } = usePoll(load, [session], POLL_MS);
+  const { data = [], reload } = usePoll(load, [session, session.groupChanges], POLL_MS);
   const join = async (/** @type {string} */ group) => {
     await http.joinGroup(group);
     reload();

@@ -1,37 +1,32 @@
 import { html, useEffect, useLayoutEffect, useMemo, useRef, useState } from "htm/preact";
 import { day, sameDay } from "../lib/format.js";
-import { useStore } from "../lib/hooks.js";
 import { Icon } from "../ui/icon.js";
 import { Empty, ErrorNote } from "../ui/states.js";
 import { Bubble, UnsentBubble } from "./bubble.js";
-import { hidesMembers } from "./group-settings.js";
 import { ScrollAnchor } from "./scroll-anchor.js";
 
-/** @import { ChatMessage } from "./message.js" */
 /** @import { GroupInfo } from "peerlink" */
 
 /** Messages of one sender within this time form one block. */
 const BLOCK_MS = 5 * 60_000;
 
 /**
- * @param {{session: import("./session.js").ChatSession, thread: import("./thread.js").Thread, group: boolean,
- *     statuses: import("./statuses.js").Statuses, info?: GroupInfo, onReply?: (message: ChatMessage) => void,
- *     onRetract: (message: ChatMessage) => void}} props
+ * @param {{session: import("./session.js").ChatSession, timeline: import("peerlink").Timeline, kind: string, info?: GroupInfo,
+ *     names?: Map<string, string | undefined>, onAction: (action: import("./message-dialog.js").Action) => void}} props
  */
-export function MessageList({ session, thread, statuses, group, info, onReply, onRetract }) {
-  useStore(session);
-  useStore(statuses);
+export function MessageList({ session, timeline, kind, info, names, onAction }) {
+  const readOnly = info?.role === "reader";
   const scroller = useRef(/** @type {HTMLElement | null} */ (null));
   const anchor = useMemo(() => new ScrollAnchor(), []);
   const [atEnd, setAtEnd] = useState(true);
 
   const follow = () => {
     const element = /** @type {HTMLElement} */ (scroller.current);
-    anchor.record(element, !thread.hasNewer);
+    anchor.record(element, !timeline.hasNewer);
     setAtEnd(anchor.atEnd);
-    if (thread.error) return;
-    if (element.scrollTop < element.clientHeight) void thread.loadOlder();
-    if (element.scrollHeight - element.scrollTop < 2 * element.clientHeight) void thread.loadNewer();
+    if (timeline.error) return;
+    if (element.scrollTop < element.clientHeight) void timeline.loadOlder();
+    if (element.scrollHeight - element.scrollTop < 2 * element.clientHeight) void timeline.loadNewer();
   };
   const restore = () => {
     anchor.restore(/** @type {HTMLElement} */ (scroller.current));
@@ -44,56 +39,55 @@ export function MessageList({ session, thread, statuses, group, info, onReply, o
     return () => resizing.disconnect();
   }, []);
   useEffect(() => {
-    const report = () => session.setReading(thread.name, atEnd && !document.hidden);
+    const report = () => session.setReading(timeline.name, atEnd && !document.hidden);
     report();
     document.addEventListener("visibilitychange", report);
     return () => {
       document.removeEventListener("visibilitychange", report);
-      session.setReading(thread.name, false);
+      session.setReading(timeline.name, false);
     };
   }, [atEnd]);
 
-  const { messages } = thread;
-  const unsent = thread.hasNewer ? [] : session.unsent.filter(({ to }) => to === thread.name);
+  const messages = timeline.items.filter((item) => !item.pending);
+  const unsent = timeline.items.filter((item) => item.pending);
   const seenUnsent = useRef(unsent.length);
-  if (unsent.length > seenUnsent.current) anchor.atEnd = true;
-  seenUnsent.current = unsent.length;
-  const jump = () => {
+  const jump = async () => {
+    await timeline.loadNewest();
     anchor.atEnd = true;
-    thread.jumpToNewest();
-    restore();
+    if (scroller.current) restore();
   };
+  if (unsent.length > seenUnsent.current) void jump();
+  seenUnsent.current = unsent.length;
 
   const byId = new Map(messages.map((message) => [message.id, message]));
   const rows = messages.flatMap((message, index) => {
     const previous = messages[index - 1];
     const newDay = !previous || !sameDay(previous.sentAt, message.sentAt);
     const first = newDay || previous.sender !== message.sender || message.sentAt.getTime() - previous.sentAt.getTime() > BLOCK_MS;
-    const own = message.sender === session.name;
     const bubble = html`
-      <${Bubble} key=${message.id} message=${message} own=${own} first=${first} group=${group} quoted=${byId.get(message.inReplyTo ?? "")}
-        status=${own && !hidesMembers(info) ? statuses.get(message.id) : undefined} statuses=${statuses} onReply=${onReply} onRetract=${onRetract} />
+      <${Bubble} key=${message.id} session=${session} message=${message} first=${first} kind=${kind} quoted=${byId.get(message.inReplyTo ?? "")}
+        names=${names} readOnly=${readOnly} onAction=${onAction} />
     `;
     return newDay ? [html`<li class="day" key=${`day ${message.id}`}>${day(message.sentAt)}</li>`, bubble] : [bubble];
   });
-  const problem = thread.error
-    ? html`<div class="row"><${ErrorNote} error=${thread.error} /><button class="button small" onClick=${() => thread.refresh()}>Try again</button></div>`
+  const problem = timeline.error
+    ? html`<div class="row"><${ErrorNote} error=${timeline.error} /><button class="button small" onClick=${() => timeline.refresh()}>Try again</button></div>`
     : null;
 
   const empty = messages.length + unsent.length === 0;
-  const hidden = whyHidden(info);
+  const hidden = timeline.trimmedUpTo > (info?.visible_after ?? 0) ? "Earlier messages were deleted after their retention." : whyHidden(info);
 
   return html`
     <div class="history">
       <div ref=${scroller} class="messages" role="log" aria-live=${atEnd ? "polite" : "off"} aria-label="Messages" tabindex="0" onScroll=${follow}>
-        ${thread.hasOlder && html`<div class="more"><span class="spinner" /></div>`}
+        ${timeline.hasOlder && html`<div class="more"><span class="spinner" /></div>`}
         ${empty &&
         (hidden
           ? html`<${Empty} icon="lock" title="Earlier messages are hidden"><p>${hidden} New messages appear here.</p><//>`
-          : html`<${Empty} icon="chat" title="No messages yet">${onReply && html`<p>Write the first one below.</p>`}<//>`)}
-        <ol>${hidden && !empty && !thread.hasOlder && html`<li class="history-start">${hidden}</li>`}${rows}</ol>
-        <ol class="unsent">${unsent.map((each) => html`<${UnsentBubble} unsent=${each} session=${session} />`)}</ol>
-        ${thread.hasNewer && html`<div class="more"><span class="spinner" /></div>`}
+          : html`<${Empty} icon="chat" title="No messages yet">${!readOnly && html`<p>Write the first one below.</p>`}<//>`)}
+        <ol>${hidden && !empty && !timeline.hasOlder && html`<li class="history-start">${hidden}</li>`}${rows}</ol>
+        <ol class="unsent">${unsent.map((each) => html`<${UnsentBubble} key=${each.key} unsent=${each} timeline=${timeline} />`)}</ol>
+        ${timeline.hasNewer && html`<div class="more"><span class="spinner" /></div>`}
       </div>
       <div class="floating">
         ${problem}

@@ -1,7 +1,7 @@
 import { bytes } from "../lib/format.js";
 
 /**
- * What the console keeps of a message.
+ * What the console shows of a message.
  * @typedef {object} ChatMessage
  * @property {string} id
  * @property {number} sequence
@@ -15,13 +15,10 @@ import { bytes } from "../lib/format.js";
  * @property {boolean} [retracted]
  */
 
-/** @typedef {{sender: string, firstSequence: number, lastSequence: number}} Retraction the sender's messages in a range of one conversation */
-
 /** Bounds the memory and the layout time of one message. */
 const TEXT_CHARACTERS_MAX = 16_000;
-export const RETRACTED_NOTE = "Message retracted";
 
-export const sequenceOf = (/** @type {string} */ id) => Number(id.slice(id.lastIndexOf("/") + 1));
+const sequenceOf = (/** @type {string} */ id) => Number(id.slice(id.lastIndexOf("/") + 1));
 
 /**
  * The name under which a peer sees a conversation: the other peer's or the group's.
@@ -33,7 +30,7 @@ export function nameOf(conversation, self) {
   return first === self ? second : first;
 }
 
-/** @param {import("peerlink").Content} content from the session */
+/** @param {import("peerlink").Content | import("peerlink").TimelineMessage} content */
 export function fromContent(content) {
   // A replacement character marks malformed bytes, unless the sender wrote it in UTF-8.
   const decoded = content.text;
@@ -53,18 +50,18 @@ function isUtf8(body) {
 
 /** @param {Record<string, any>} json from the HTTP API */
 export function fromJson({ id, sender, sent_at, content_type, headers, in_reply_to, text, body_base64 = "", retracted }) {
-  if (retracted) return withoutContent({ id, sequence: sequenceOf(id), sender, sentAt: new Date(sent_at) });
   const size = atob(body_base64).length;
-  return chatMessage({ id, sender, sentAt: new Date(sent_at), contentType: content_type, headers, inReplyTo: in_reply_to, text, size });
+  return chatMessage({ id, sender, sentAt: new Date(sent_at), contentType: content_type, headers, inReplyTo: in_reply_to, text, size, retracted });
 }
 
 /**
  * @param {{id: string, sender: string, sentAt: Date, contentType?: string, headers?: Record<string, string>, inReplyTo?: string,
- *     text?: string, size?: number}} parts `text` is absent if the body is not text, and only then is `size` needed
+ *     text?: string, size?: number, retracted?: boolean}} parts `text` is absent if the body is not text, and only then is `size` needed
  * @returns {ChatMessage}
  */
-export function chatMessage({ id, sender, sentAt, contentType = "text/plain", headers = {}, inReplyTo, text, size = 0 }) {
+function chatMessage({ id, sender, sentAt, contentType = "text/plain", headers = {}, inReplyTo, text, size = 0, retracted }) {
   const common = { id, sequence: sequenceOf(id), sender, sentAt, headers: Object.entries(headers), inReplyTo };
+  if (retracted) return { ...common, text: "", note: "Message retracted", code: false, retracted };
   if (contentType === "application/peerlink-e2ee") return { ...common, text: "", note: "End-to-end encrypted message", code: false };
   if (text === undefined) return { ...common, text: "", note: `${bytes(size)} of ${contentType}`, code: false };
   const omitted = text.length - TEXT_CHARACTERS_MAX;
@@ -74,23 +71,6 @@ export function chatMessage({ id, sender, sentAt, contentType = "text/plain", he
     note: omitted > 0 ? `${omitted.toLocaleString()} more characters are not shown` : text ? "" : "Empty message",
     code: /json|xml|yaml/.test(contentType),
   };
-}
-
-/**
- * @param {Retraction} retraction
- * @param {{sender: string, sequence: number}} message
- */
-export function retracts({ sender, firstSequence, lastSequence }, message) {
-  return message.sender === sender && firstSequence <= message.sequence && message.sequence <= lastSequence;
-}
-
-/**
- * What remains of a retracted message.
- * @param {Pick<ChatMessage, "id" | "sequence" | "sender" | "sentAt">} message
- * @returns {ChatMessage}
- */
-export function withoutContent({ id, sequence, sender, sentAt }) {
-  return { id, sequence, sender, sentAt, text: "", note: RETRACTED_NOTE, code: false, headers: [], inReplyTo: undefined, retracted: true };
 }
 
 /** One line for lists and quotations. */

@@ -1,7 +1,7 @@
 import { html } from "htm/preact";
 import { counted } from "../lib/format.js";
 import { useAction, usePages, usePoll } from "../lib/hooks.js";
-import { Avatar } from "../ui/avatar.js";
+import { Avatar, named } from "../ui/avatar.js";
 import { Pager } from "../ui/forms.js";
 import { ErrorNote, polled } from "../ui/states.js";
 
@@ -27,7 +27,7 @@ export function PublicGroups({ session, open }) {
     return html`
       <li key=${info.group}>
         <${Avatar} name=${info.group} group />
-        <span class="two-lines"><b>${info.group}</b><span>${facts.filter(Boolean).join(" · ")}</span></span>
+        <span class="two-lines"><b>${named(info.group, info.title)}</b><span>${facts.filter(Boolean).join(" · ")}</span></span>
         <button class="button small" aria-label=${`${verb} ${info.group}`} disabled=${enter.busy} onClick=${() => enter.run(info)}>${verb}</button>
       </li>
     `;

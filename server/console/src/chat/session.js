@@ -5,31 +5,28 @@ import { describe } from "../ui/states.js";
 import { toast, toastError } from "../ui/toasts.js";
 import { Activity } from "./activity.js";
 import { Conversations } from "./conversations.js";
-import { chatMessage, fromContent, nameOf } from "./message.js";
-import { Statuses } from "./statuses.js";
-import { Thread } from "./thread.js";
+import { fromContent, nameOf } from "./message.js";
 
-/** @import { ChatMessage } from "./message.js" */
-/** @import { PeerLinkClient } from "peerlink" */
-
-/** @typedef {{to: string, text: string, inReplyTo?: string, error?: unknown}} Unsent a message that is not SENT yet, or was refused */
+/** @import { PeerLinkClient, Timeline } from "peerlink" */
 
 const WATCHED_MAX = 1_000;
 
-/** One peer's connection. It passes what arrives to the conversation list and to the open thread. */
+/** One peer's connection. It passes what arrives to the conversation list, and marks the open thread as read. */
 export class ChatSession extends Store {
   connected = true;
   /** @type {unknown} why the session cannot reconnect, if that is known */
   obstacle;
-  /** @type {Unsent[]} */
-  unsent = [];
   /** @type {Map<string, string>} unfinished input, by conversation name */
   drafts = new Map();
   /** Increases whenever the peer's schedules may have changed. */
   scheduleChanges = 0;
+  /** Increases whenever one of the peer's groups or invitations may have changed. */
+  groupChanges = 0;
   activity = new Activity();
   #client;
-  /** @type {{thread: Thread, statuses: Statuses} | undefined} */
+  /** @type {Map<string, Timeline>} the open thread, and those that were left with pending messages */
+  #timelines = new Map();
+  /** @type {string | undefined} */
   #open;
   /** Whether the end of the open thread is on the screen. */
   #reading = false;
@@ -81,9 +78,6 @@ export class ChatSession extends Store {
     });
     this.#watch();
     client.subscribe((message) => this.#receive(message));
-    client.onReceipt(({ conversation, firstSequence, lastSequence }) => {
-      this.#ifOpen(this.#nameOf(conversation))?.statuses.invalidate(firstSequence, lastSequence);
-    });
     client.onNotice((notice) => this.#onNotice(notice));
   }
 
@@ -98,17 +92,24 @@ export class ChatSession extends Store {
    * @param {string} name
    */
   openThread(name) {
-    const open = { thread: new Thread(this.http, name), statuses: new Statuses(this.http) };
-    this.#open = open;
+    const timeline = this.#timelines.get(name) ?? this.#client.timeline(name);
+    this.#open = name;
     this.#reading = false;
-    open.thread.refresh();
     this.#watch();
-    const close = () => {
-      open.thread.close();
-      open.statuses.close();
-      if (this.#open === open) this.#open = undefined;
+    const update = () => {
+      const last = timeline.items.filter((item) => !item.pending).at(-1);
+      if (last?.sender === this.name) this.#record(last);
+      if (this.#open === name || timeline.items.at(-1)?.pending) return;
+      timeline.close();
+      this.#timelines.delete(name);
     };
-    return { ...open, close };
+    if (!this.#timelines.has(name)) timeline.subscribe(update);
+    this.#timelines.set(name, timeline);
+    const close = () => {
+      if (this.#open === name) this.#open = undefined;
+      update();
+    };
+    return { timeline, close };
   }
 
   /**
@@ -116,89 +117,26 @@ export class ChatSession extends Store {
    * @param {boolean} reading
    */
   setReading(name, reading) {
-    if (!this.#ifOpen(name)) return;
+    if (this.#open !== name) return;
     this.#reading = reading;
     this.#markOpenRead();
   }
 
   /**
-   * Resolves when the message is SENT or refused. The client repeats it across reconnects without doubling it.
-   * @param {Unsent} unsent
-   */
-  async send({ to, text, inReplyTo }) {
-    /** @type {Unsent} */
-    const unsent = { to, text, inReplyTo };
-    this.unsent = [...this.unsent, unsent];
-    this.changed();
-    try {
-      const { id, sentAt } = await this.#client.send(to, text, { inReplyTo });
-      this.#record(to, chatMessage({ id, sender: this.name, sentAt, text, inReplyTo }));
-      this.discard(unsent);
-    } catch (error) {
-      unsent.error = error;
-      this.changed();
-    }
-  }
-
-  /** @param {Unsent} unsent */
-  discard(unsent) {
-    this.unsent = this.unsent.filter((each) => each !== unsent);
-    this.changed();
-  }
-
-  /**
-   * @param {Unsent} unsent
+   * @param {{to: string, text: string, inReplyTo?: string}} message
    * @param {import("peerlink").ScheduleOptions} options
    */
   async schedule({ to, text, inReplyTo }, options) {
     await this.#client.schedule(to, text, { ...options, inReplyTo }).finally(() => this.#schedulesChanged());
   }
 
-  /** @param {ChatMessage} message */
-  async retract({ id, sender, sequence }) {
-    await this.#client.retract(id);
-    // The retraction of a job produces no notice.
-    this.#onRetraction(this.#nameOf(id.split("/")[0]), { sender, firstSequence: sequence, lastSequence: sequence });
-  }
-
   /** @param {import("peerlink").Notice} notice */
   #onNotice(notice) {
     const name = this.#nameOf(notice.conversation);
-    if (notice.type === "retracted") {
-      this.#onRetraction(name, notice);
-      if (notice.conversation.includes("~") && notice.sender !== this.name && notice.firstSequence === 1) void this.#removeIfErased(name);
-      return;
-    }
+    if (notice.type === "retracted") return this.conversations.reread(name);
     this.#schedulesChanged();
     if (notice.type === "schedule_failed") return toast(`A scheduled message to ${name} was not sent. ${describe(notice.error)}`, true);
     this.conversations.refresh();
-    this.#ifOpen(name)?.thread.refresh();
-  }
-
-  /**
-   * @param {string} name
-   * @param {import("./message.js").Retraction} retraction
-   */
-  #onRetraction(name, retraction) {
-    this.conversations.retract(name, retraction);
-    this.#ifOpen(name)?.thread.retract(retraction);
-    if (retraction.sender === this.name) this.#ifOpen(name)?.statuses.invalidate(retraction.firstSequence, retraction.lastSequence);
-  }
-
-  /**
-   * The erasure of a peer deletes its direct conversations. Its notice is a retraction from the first message on.
-   * @param {string} name
-   */
-  async #removeIfErased(name) {
-    try {
-      if ((await this.http.history(name, { limit: 1 })).messages.length > 0) return;
-    } catch (error) {
-      if (!isTemporary(error) || this.#closed) return;
-      return void setTimeout(() => this.#removeIfErased(name), 1_000);
-    }
-    this.#lastUnread.delete(name);
-    this.conversations.remove(name);
-    this.#ifOpen(name)?.thread.clear();
   }
 
   #schedulesChanged() {
@@ -209,9 +147,9 @@ export class ChatSession extends Store {
   /** @param {import("peerlink").Message} message */
   #receive(message) {
     const name = this.#nameOf(message.conversation);
-    const read = this.#reading && this.#ifOpen(name) !== undefined;
+    const read = this.#reading && this.#open === name;
     this.activity.setTyping(name, message.sender, false);
-    this.#record(name, fromContent(message));
+    this.#record(message);
     if (read) {
       message.markRead();
       this.#lastUnread.delete(name);
@@ -221,17 +159,13 @@ export class ChatSession extends Store {
     }
   }
 
-  /**
-   * @param {string} name
-   * @param {ChatMessage} message
-   */
-  #record(name, message) {
-    this.conversations.record(name, message, message.sender === this.name);
-    this.#ifOpen(name)?.thread.add(message);
+  /** @param {import("peerlink").Content | import("peerlink").TimelineMessage} message */
+  #record(message) {
+    this.conversations.record(this.#nameOf(message.conversation), fromContent(message), message.sender === this.name);
   }
 
   #markOpenRead() {
-    const conversation = this.#reading && this.#open && this.conversations.get(this.#open.thread.name);
+    const conversation = this.#reading && this.#open && this.conversations.get(this.#open);
     if (!conversation || conversation.unread === 0 || this.#closed) return;
     const { name, lastSequence } = conversation;
     const id = this.#lastUnread.get(name);
@@ -252,7 +186,7 @@ export class ChatSession extends Store {
 
   #watch() {
     const direct = this.conversations.items.filter(({ group }) => !group).map(({ name }) => name);
-    const open = this.#open?.thread.name;
+    const open = this.#open;
     const peers = new Set([...(open && !this.conversations.get(open)?.group ? [open] : []), ...direct].slice(0, WATCHED_MAX));
     const watched = [...peers].sort().join();
     if (watched === this.#watched || this.#closed) return;
@@ -262,17 +196,23 @@ export class ChatSession extends Store {
       presenceOf: [...peers],
       onPresence: (presence) => this.activity.setPresence(presence),
       onTyping: ({ conversation, peer, stopped }) => this.activity.setTyping(this.#nameOf(conversation), peer, !stopped),
-      onSent: (message) => this.#record(this.#nameOf(message.conversation), fromContent(message)),
+      onSent: (message) => this.#record(message),
       onRead: ({ conversation, sequence }) => this.conversations.markRead(this.#nameOf(conversation), sequence),
+      onChanged: ({ conversation }) => this.conversations.reread(this.#nameOf(conversation)),
+      onMuteChanged: ({ conversation }) => this.conversations.reread(this.#nameOf(conversation)),
+      onGroupChanged: ({ conversation }) => {
+        this.groupChanges++;
+        this.conversations.reread(conversation);
+        this.changed();
+      },
       onSync: () => this.#catchUp(),
     });
   }
 
   #catchUp() {
+    this.groupChanges++;
     this.#schedulesChanged();
     this.conversations.refresh();
-    this.#open?.thread.refresh();
-    this.#open?.statuses.invalidate();
   }
 
   /**
@@ -282,12 +222,8 @@ export class ChatSession extends Store {
   #setConnected(connected, obstacle) {
     this.connected = connected;
     this.obstacle = obstacle;
+    if (connected) this.conversations.reread();
     this.changed();
-  }
-
-  /** @param {string} name */
-  #ifOpen(name) {
-    return this.#open?.thread.name === name ? this.#open : undefined;
   }
 
   /** @param {string} conversation */

@@ -1,39 +1,45 @@
 import { html, useEffect, useMemo, useState } from "htm/preact";
 import { ago, counted } from "../lib/format.js";
 import { useAction, usePoll, useStore } from "../lib/hooks.js";
-import { Avatar } from "../ui/avatar.js";
+import { findQueue } from "../queues/find.js";
+import { Avatar, named } from "../ui/avatar.js";
 import { Dialog } from "../ui/dialog.js";
 import { Icon, IconButton } from "../ui/icon.js";
 import { Empty, ErrorNote, Failure, Loading } from "../ui/states.js";
 import { Composer } from "./composer.js";
 import { GroupDialog } from "./group-dialog.js";
 import { isAdmin, SettingsForm } from "./group-settings.js";
+import { MessageDialog } from "./message-dialog.js";
 import { MessageList } from "./message-list.js";
-import { RetractDialog } from "./retract-dialog.js";
+import { MuteButton } from "./mute-button.js";
 import { Scheduled } from "./scheduled.js";
 
-/** @import { ChatMessage } from "./message.js" */
+/** @import { Action } from "./message-dialog.js" */
 /** @import { ChatSession } from "./session.js" */
-/** @import { GroupInfo } from "peerlink" */
+/** @import { GroupInfo, Timeline } from "peerlink" */
 
-/** The routers send no event when a role or a setting changes. */
-const GROUP_POLL_MS = 10_000;
+/** No signal reports a new display name. */
+const POLL_MS = 60_000;
+const NAMES_MAX = 1_000;
 
 /** @param {{session: ChatSession, name: string}} props */
 export function ThreadView({ session, name }) {
   const open = useMemo(() => session.openThread(name), [session, name]);
   useEffect(() => open.close, [open]);
-  const thread = useStore(open.thread);
+  const timeline = useStore(open.timeline);
+  const { http, groupChanges } = useStore(session);
   const listed = useStore(session.conversations).get(name);
-  const kind = thread.isQueue ? "queue" : (listed?.group ?? thread.isGroup) ? "group" : "peer";
-  const shared = kind !== "peer";
-  const [replyTo, setReplyTo] = useState(/** @type {ChatMessage | undefined} */ (undefined));
-  const [retracting, setRetracting] = useState(/** @type {ChatMessage | undefined} */ (undefined));
+  const messages = timeline.items.filter((item) => !item.pending);
+  const isGroup = listed?.group ?? (messages[0] && !messages[0].id.includes("~"));
+  const group = usePoll(async () => (timeline.loaded ? describe(http, name, isGroup) : undefined), [timeline.loaded, isGroup, groupChanges], POLL_MS);
+  const { kind = isGroup ? "group" : "peer", info, names: memberNames } = group.data ?? {};
+  const displayName = info?.title ?? listed?.displayName;
+  const names = useMemo(() => memberNames ?? new Map([[name, displayName]]), [memberNames, displayName]);
+  const [action, setAction] = useState(/** @type {Action | undefined} */ (undefined));
+  const replyTo = action?.verb === "Reply" ? (messages.find(({ id }) => id === action.message.id) ?? action.message) : undefined;
+  const endAction = () => setAction(undefined);
   const [showsMembers, setShowsMembers] = useState(false);
   const [showsSettings, setShowsSettings] = useState(false);
-  const isGroup = kind === "group" && thread.isQueue === false;
-  const group = usePoll(async () => (isGroup ? session.http.group(name) : undefined), [session, name, isGroup], isGroup ? GROUP_POLL_MS : 0);
-  const info = group.data;
   const readOnly = info?.role === "reader";
   const closeDialog = () => {
     setShowsMembers(false);
@@ -45,26 +51,26 @@ export function ThreadView({ session, name }) {
     <section class="thread" aria-label=${`Conversation with ${name}`}>
       <header class="bar">
         <a class="icon-button back" href="#/chat" aria-label="Back to the conversations"><${Icon} name="back" /></a>
-        <${Heading} session=${session} name=${name} kind=${kind} info=${info} />
+        <${Heading} session=${session} name=${name} displayName=${displayName} kind=${kind} info=${info} names=${names} />
+        ${listed && kind !== "queue" && html`<${MuteButton} http=${http} conversation=${listed} />`}
         ${isAdmin(info) && html`<${IconButton} icon="settings" label="Group settings" onClick=${() => setShowsSettings(true)} />`}
-        ${shared && html`<${IconButton} icon="peers" label="Members" onClick=${() => setShowsMembers(true)} />`}
+        ${kind !== "peer" && html`<${IconButton} icon="peers" label="Members" onClick=${() => setShowsMembers(true)} />`}
       </header>
-      ${thread.loaded
+      ${timeline.loaded && (group.data || group.error)
         ? html`
-            <${MessageList} session=${session} thread=${thread} statuses=${open.statuses} group=${shared} info=${info}
-              onReply=${readOnly ? undefined : setReplyTo} onRetract=${setRetracting} />
+            <${MessageList} session=${session} timeline=${timeline} kind=${kind} info=${info} names=${names} onAction=${setAction} />
             <${Scheduled} session=${session} name=${name} />
           `
-        : html`<${Unavailable} session=${session} thread=${thread} />`}
+        : html`<${Unavailable} session=${session} timeline=${timeline} />`}
       ${readOnly
         ? html`
             <p class="composer read-only muted" role="status">
               You are a reader in this ${info.announcements && "announcement "}group. To write, ask an owner or an admin to change your role.
             </p>
           `
-        : (thread.loaded || !thread.error) &&
-          html`<${Composer} session=${session} thread=${thread} replyTo=${replyTo} endReply=${() => setReplyTo(undefined)} />`}
-      ${retracting && html`<${RetractDialog} session=${session} message=${retracting} onClose=${() => setRetracting(undefined)} />`}
+        : (timeline.loaded || !timeline.error) &&
+          html`<${Composer} session=${session} timeline=${timeline} isQueue=${kind === "queue"} replyTo=${replyTo} endReply=${endAction} />`}
+      ${action && !replyTo && html`<${MessageDialog} http=${http} timeline=${timeline} action=${action} onClose=${endAction} />`}
       ${showsMembers && html`<${GroupDialog} session=${session} group=${name} kind=${kind} info=${info} onClose=${closeDialog} />`}
       ${showsSettings &&
       html`<${Dialog} title=${`Settings of ${name}`} onClose=${closeDialog}><${SettingsForm} http=${session.http} info=${info} onSaved=${closeDialog} /><//>`}
@@ -72,11 +78,28 @@ export function ThreadView({ session, name }) {
   `;
 }
 
-/** @param {{session: ChatSession, name: string, kind: "peer" | "group" | "queue", info?: GroupInfo}} props */
-function Heading({ session, name, kind, info }) {
+/**
+ * @param {import("peerlink").HttpApi} http
+ * @param {string} name
+ * @param {boolean | undefined} isGroup also true for a queue
+ * @returns {Promise<{kind?: string, info?: GroupInfo, names?: import("./bubble.js").Names}>}
+ */
+async function describe(http, name, isGroup) {
+  if (isGroup !== false && (await findQueue((page) => http.queues(page), name))) return { kind: "queue" };
+  if (!isGroup) return {};
+  const info = await http.group(name);
+  const members = info.role ? (await http.members(name, { limit: NAMES_MAX })).members : [];
+  return { info, names: new Map(members.map(({ peer, display_name }) => [peer, display_name])) };
+}
+
+/**
+ * @param {{session: ChatSession, name: string, displayName?: string, kind: "peer" | "group" | "queue", info?: GroupInfo,
+ *     names: import("./bubble.js").Names}} props
+ */
+function Heading({ session, name, displayName, kind, info, names }) {
   const group = kind !== "peer";
   const activity = useStore(session.activity);
-  const typists = activity.typingIn(name);
+  const typists = activity.typingIn(name).map((peer) => names.get(peer) || peer);
   const presence = activity.presenceOf(name);
   let detail = { peer: "", group: "Group", queue: "Work queue: each message is a job for one worker" }[kind];
   if (info) detail = `${info.announcements ? "Announcement group" : "Group"} · ${counted(info.members, "member")}${info.private ? " · private" : ""}`;
@@ -85,27 +108,26 @@ function Heading({ session, name, kind, info }) {
   else if (!group && presence?.state === "ONLINE") detail = "Online";
   else if (!group && presence?.state === "OFFLINE") detail = presence.lastSeen ? `Last seen ${ago(presence.lastSeen)}` : "Offline";
   return html`
-    <${Avatar} name=${name} group=${group} icon=${kind === "queue" ? "queues" : undefined} online=${!group && activity.isOnline(name)} />
-    <div class="two-lines"><h1>${name}</h1><span class=${typists.length > 0 ? "typing" : undefined}>${detail}</span></div>
+    <${Avatar} name=${name} label=${displayName} group=${group} icon=${kind === "queue" ? "queues" : undefined} online=${!group && activity.isOnline(name)} />
+    <div class="two-lines"><h1>${named(name, displayName)}</h1><span class=${typists.length > 0 ? "typing" : undefined}>${detail}</span></div>
   `;
 }
 
-/** @param {{session: ChatSession, thread: import("./thread.js").Thread}} props */
-function Unavailable({ session, thread }) {
+/** @param {{session: ChatSession, timeline: Timeline}} props */
+function Unavailable({ session, timeline }) {
   const join = useAction(async () => {
-    await session.http.joinGroup(thread.name);
+    await session.http.joinGroup(timeline.name);
     session.conversations.refresh();
-    thread.refresh();
+    await timeline.refresh();
   });
-  const code = /** @type {{code?: string} | undefined} */ (thread.error)?.code;
-  if (code === "UNKNOWN_CONVERSATION") {
+  if (timeline.error?.code === "UNKNOWN_CONVERSATION") {
     return html`
-      <${Empty} icon="search" title=${`You cannot write to ${thread.name}`}>
+      <${Empty} icon="search" title=${`You cannot write to ${timeline.name}`}>
         <p>No peer has this name. If it is a group or a queue, join it first.</p>
         <button class="button primary" disabled=${join.busy} onClick=${join.run}>Join</button>
         <${ErrorNote} error=${join.error} />
       <//>
     `;
   }
-  return thread.error ? html`<${Failure} error=${thread.error} retry=${() => thread.refresh()} />` : html`<${Loading} />`;
+  return timeline.error ? html`<${Failure} error=${timeline.error} retry=${() => timeline.refresh()} />` : html`<${Loading} />`;
 }

@@ -2,7 +2,7 @@ import { useEffect, useLayoutEffect, useRef, useState } from "htm/preact";
 
 /**
  * Renders the component again whenever the store changes.
- * @template {import("./store.js").Store | undefined} S
+ * @template {{subscribe: (listener: () => void) => () => void} | undefined} S
  * @param {S} store
  */
 export function useStore(store) {

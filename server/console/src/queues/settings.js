@@ -3,7 +3,7 @@ import { html } from "htm/preact";
 import { useAction } from "../lib/hooks.js";
 import { go } from "../lib/route.js";
 import { Dialog } from "../ui/dialog.js";
-import { fieldsOf, VERBATIM } from "../ui/forms.js";
+import { fieldsOf, RetentionField, VERBATIM } from "../ui/forms.js";
 import { ErrorNote } from "../ui/states.js";
 
 /** @import { ChatSession } from "../chat/session.js" */
@@ -47,7 +47,7 @@ export function EditQueueDialog({ queue, update, onClose }) {
     <${Dialog} title=${`Edit ${queue.queue}`} onClose=${onClose}>
       <form class="stack" onSubmit=${save.run}>
         ${inputs(queue)}
-        <p class="muted">The backoff doubles after each failed attempt. Changes apply to later leases.</p>
+        <p class="muted">The backoff doubles after each failed attempt. Changes apply to later leases, and the retention to all finished jobs.</p>
         <${ErrorNote} error=${save.error} />
         <div class="row end"><button class="button primary" disabled=${save.busy}>Save</button></div>
       </form>
@@ -55,19 +55,20 @@ export function EditQueueDialog({ queue, update, onClose }) {
   `;
 }
 
-/** @param {{max_attempts: number, lease_ms: number, backoff_ms: number}} settings */
-function inputs({ max_attempts, lease_ms, backoff_ms }) {
+/** @param {{max_attempts: number, lease_ms: number, backoff_ms: number, retention_ms?: number}} settings */
+function inputs({ max_attempts, lease_ms, backoff_ms, retention_ms }) {
   return html`
     <div class="row fields">
       <label>Attempts<input name="attempts" type="number" required min="1" max="1000" defaultValue=${max_attempts} /></label>
       <label>Lease (s)<input name="lease" type="number" required min="1" max="43200" step="0.001" defaultValue=${lease_ms / 1_000} /></label>
       <label>Backoff (s)<input name="backoff" type="number" required min="0.001" max="3600" step="0.001" defaultValue=${backoff_ms / 1_000} /></label>
     </div>
+    <${RetentionField} ms=${retention_ms} />
   `;
 }
 
 /** @param {Record<string, string>} fields */
-function settingsOf({ attempts, lease, backoff }) {
+function settingsOf({ attempts, lease, backoff, retention }) {
   const ms = (/** @type {string} */ seconds) => `${Math.round(Number(seconds) * 1_000)}ms`;
-  return { max_attempts: Number(attempts), lease: ms(lease), backoff: ms(backoff) };
+  return { max_attempts: Number(attempts), lease: ms(lease), backoff: ms(backoff), retention: retention || undefined };
 }

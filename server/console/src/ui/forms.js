@@ -1,4 +1,5 @@
 import { html, useRef, useState } from "htm/preact";
+import { duration } from "../lib/format.js";
 
 /**
  * Stops the browser from submitting the form, and returns its fields without surrounding white space.
@@ -63,4 +64,12 @@ export function Pager({ pages, next }) {
       <button class="button small" disabled=${!next} onClick=${() => next && pages.next(next)}>Next</button>
     </div>
   `;
+}
+
+/**
+ * The retention of a group or a queue. An empty field changes nothing.
+ * @param {{ms?: number}} props the current value
+ */
+export function RetentionField({ ms }) {
+  return html`<label>Retention${ms ? ` (now ${duration(ms)})` : ""}<input name="retention" placeholder="Such as 12h, 3d or default" ...${VERBATIM} /></label>`;
 }

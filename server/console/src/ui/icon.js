@@ -28,6 +28,10 @@ const PATHS = {
   cancel: `${circle(12, 12, 8)}M6.4 6.4l11.2 11.2`,
   trash: "M4 7h16M9 7V4h6v3M6.5 7l1 13h9l1-13M10.5 11v5M13.5 11v5",
   settings: `${circle(9, 7, 2.5)}${circle(15, 17, 2.5)}M4 7h2.5M11.5 7H20M4 17h8.5M17.5 17H20`,
+  edit: "M4 20l1-4L16 5l3 3L8 19zM14 7l3 3",
+  react: `${circle(12, 12, 8.5)}M9 10v.01M15 10v.01M8.5 14a4 4 0 0 0 7 0`,
+  bell: "M4 17h16M6 17v-6a6 6 0 0 1 12 0v6M10 20h4",
+  muted: "M4 17h13M6 17v-6l.7-3M10 5.3a6 6 0 0 1 8 5.7v2M10 20h4M3.5 3.5l17 17",
   work: "M8 5v14l11-7z",
 };
 
