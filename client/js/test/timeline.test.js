@@ -91,7 +91,7 @@ test("an older router is not asked for changes, and the timeline reloads instead
 
 test("an older relay's refusal of the selection does not end the client", async (t) => {
   const { cluster } = await open(t);
-  await cluster.breakStream({ error: { code: "BAD_REQUEST", message: "the frame does not match ClientFrame: Cannot find field: changes in message" } });
+  await cluster.breakStream({ error: { code: "PROTOCOL_VIOLATION", message: "the frame does not match ClientFrame: Cannot find field: changes in message" } });
   await cluster.breakStream();
   assert.deepEqual(cluster.sockets.map((socket) => socket.sent("watch")[0].changes), [true, undefined, true]);
 });
