@@ -309,6 +309,14 @@ public final class ClientBuilder {
         return this;
     }
 
+    /**
+     * Reports every state as it is: {@link #reportFailures} and {@link #reportCancellations} together. New programs should call this.
+     * Otherwise a failed or cancelled message can appear as EXPIRED, as the first release reported it.
+     */
+    public ClientBuilder exactStates() {
+        return reportFailures().reportCancellations();
+    }
+
     /** Sets the application's name and version, which the router logs. The default is {@code peerlink-java}. */
     public ClientBuilder agent(String program) {
         agent = program;

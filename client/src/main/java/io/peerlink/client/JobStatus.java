@@ -80,7 +80,7 @@ public record JobStatus(
 
     static JobStatus of(io.peerlink.protocol.v1.JobStatus job, boolean reportsCancellations) {
         State state = switch (job.getState()) {
-            case JOB_READY, JOB_STATE_UNSPECIFIED, UNRECOGNIZED -> State.READY;
+            case JOB_READY, JOB_BLOCKED, JOB_STATE_UNSPECIFIED, UNRECOGNIZED -> State.READY;
             case JOB_DELAYED -> State.DELAYED;
             case JOB_LEASED -> State.LEASED;
             case JOB_CONFIRMED -> State.CONFIRMED;

@@ -21,6 +21,7 @@ public final class OutgoingMessage {
 
     private static final int NAME_LENGTH_MAX = 64;
     private static final int KEY_LENGTH_MAX = 255;
+    private static final int ORDER_KEY_BYTES_MAX = 128;
     private static final int CONTENT_TYPE_LENGTH_MAX = 127;
 
     private final String to;
@@ -31,6 +32,7 @@ public final class OutgoingMessage {
     private final ContentMetadata metadata;
     private final boolean receipts;
     private final String idempotencyKey;
+    private final String orderKey;
 
     private OutgoingMessage(
             String to,
@@ -40,7 +42,9 @@ public final class OutgoingMessage {
             boolean sealed,
             ContentMetadata metadata,
             boolean receipts,
-            String idempotencyKey) {
+            String idempotencyKey,
+            String orderKey) {
+        this.orderKey = orderKey;
         this.idempotencyKey = idempotencyKey;
         this.receipts = receipts;
         this.metadata = metadata;
@@ -66,6 +70,7 @@ public final class OutgoingMessage {
                 false,
                 ContentMetadata.NONE,
                 true,
+                "",
                 "");
     }
 
@@ -79,7 +84,7 @@ public final class OutgoingMessage {
     public static OutgoingMessage bytes(String to, byte[] body, String contentType) {
         String type = contentType.equals(TEXT) ? "" : contentType;
         return new OutgoingMessage(
-                fold(to), body.clone(), type, Optional.empty(), false, ContentMetadata.NONE, true, "");
+                fold(to), body.clone(), type, Optional.empty(), false, ContentMetadata.NONE, true, "", "");
     }
 
     /**
@@ -89,7 +94,7 @@ public final class OutgoingMessage {
      */
     public OutgoingMessage withTtl(Duration limit) {
         return new OutgoingMessage(
-                to, body, contentType, Optional.of(limit), sealed, metadata, receipts, idempotencyKey);
+                to, body, contentType, Optional.of(limit), sealed, metadata, receipts, idempotencyKey, orderKey);
     }
 
     /**
@@ -114,7 +119,8 @@ public final class OutgoingMessage {
                 sealed,
                 new ContentMetadata(headers, metadata.inReplyTo()),
                 receipts,
-                idempotencyKey);
+                idempotencyKey,
+                orderKey);
     }
 
     /** Returns a copy that names the message which it answers. Routers do not check that this message exists. In a sealed message they cannot read it, so answer a sealed request with {@link IncomingMessage#reply}. */
@@ -127,7 +133,8 @@ public final class OutgoingMessage {
                 sealed,
                 new ContentMetadata(metadata.headers(), original.toString()),
                 receipts,
-                idempotencyKey);
+                idempotencyKey,
+                orderKey);
     }
 
     /**
@@ -135,7 +142,7 @@ public final class OutgoingMessage {
      * content. The recipient must be a peer, and the client must be built with {@link ClientBuilder#endToEnd}.
      */
     public OutgoingMessage sealed() {
-        return new OutgoingMessage(to, body, contentType, ttl, true, metadata, receipts, idempotencyKey);
+        return new OutgoingMessage(to, body, contentType, ttl, true, metadata, receipts, idempotencyKey, orderKey);
     }
 
     /**
@@ -143,7 +150,7 @@ public final class OutgoingMessage {
      * message's state.
      */
     public OutgoingMessage withoutReceipts() {
-        return new OutgoingMessage(to, body, contentType, ttl, sealed, metadata, false, idempotencyKey);
+        return new OutgoingMessage(to, body, contentType, ttl, sealed, metadata, false, idempotencyKey, orderKey);
     }
 
     /**
@@ -158,12 +165,32 @@ public final class OutgoingMessage {
         if (key.isEmpty() || key.length() > KEY_LENGTH_MAX || !key.chars().allMatch(c -> c >= ' ' && c <= '~')) {
             throw new IllegalArgumentException("the idempotency key must have 1 to 255 printable ASCII characters");
         }
-        return new OutgoingMessage(to, body, contentType, ttl, sealed, metadata, receipts, key);
+        return new OutgoingMessage(to, body, contentType, ttl, sealed, metadata, receipts, key, orderKey);
     }
 
     /** Returns the idempotency key, if the message has one. */
     public Optional<String> idempotencyKey() {
         return idempotencyKey.isEmpty() ? Optional.empty() : Optional.of(idempotencyKey);
+    }
+
+    /**
+     * Returns a copy of a job with an order key. Workers lease only the oldest unfinished job of each key. A recipient that is not a queue
+     * gives NOT_A_QUEUE.
+     *
+     * @throws IllegalArgumentException unless the key has 1 to 128 bytes of UTF-8 without control characters
+     */
+    public OutgoingMessage withOrderKey(String key) {
+        if (key.isEmpty()
+                || key.getBytes(StandardCharsets.UTF_8).length > ORDER_KEY_BYTES_MAX
+                || key.chars().anyMatch(Character::isISOControl)) {
+            throw new IllegalArgumentException("the order key must have 1 to 128 bytes without control characters");
+        }
+        return new OutgoingMessage(to, body, contentType, ttl, sealed, metadata, receipts, idempotencyKey, key);
+    }
+
+    /** Returns the order key, if the job has one. */
+    public Optional<String> orderKey() {
+        return orderKey.isEmpty() ? Optional.empty() : Optional.of(orderKey);
     }
 
     boolean wantsReceipts() {
@@ -252,6 +279,7 @@ public final class OutgoingMessage {
                 && contentType.equals(that.contentType)
                 && ttl.equals(that.ttl)
                 && sealed == that.sealed
+                && orderKey.equals(that.orderKey)
                 && receipts == that.receipts
                 && idempotencyKey.equals(that.idempotencyKey)
                 && metadata.equals(that.metadata)

@@ -319,6 +319,7 @@ final class SessionClient implements PeerLinkClient {
         send.setTo(message.to())
                 .setContentType(message.wireContentType())
                 .setNoReceipts(!message.wantsReceipts())
+                .setOrderKey(message.orderKey().orElse(""))
                 .setIdempotencyKey(message.idempotencyKey().orElse(""));
         message.ttl().ifPresent(ttl -> send.setTtlMs(Math.max(1, ttl.toMillis())));
         if (message.isSealed()) {

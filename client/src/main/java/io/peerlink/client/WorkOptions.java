@@ -12,8 +12,9 @@ import java.util.Optional;
  *     of bodies wait for the handler. It returns the jobs that it cannot start within a second or two.
  * @param timeLimit how long one handler call may take: up to 365 days. After that, the worker {@linkplain Job#aborted aborts} the
  *     job, interrupts the handler and fails the attempt. The call counts towards the concurrency until it ends.
+ * @param instance tells replicas of one peer apart in a job's attempts: up to 64 characters without control characters; empty for none
  */
-public record WorkOptions(int concurrency, int prefetch, Optional<Duration> timeLimit) {
+public record WorkOptions(int concurrency, int prefetch, Optional<Duration> timeLimit, String instance) {
     /**
      * Validates the options.
      *
@@ -22,6 +23,11 @@ public record WorkOptions(int concurrency, int prefetch, Optional<Duration> time
     public WorkOptions {
         if (concurrency < 1 || concurrency > 1_000) {
             throw new IllegalArgumentException("the concurrency must be 1 to 1,000: " + concurrency);
+        }
+        if (instance.codePointCount(0, instance.length()) > 64
+                || instance.chars().anyMatch(Character::isISOControl)) {
+            throw new IllegalArgumentException(
+                    "the instance label must have at most 64 characters, without control characters");
         }
         if (prefetch < 0 || prefetch > 10_000) {
             throw new IllegalArgumentException("the prefetch must be 0 to 10,000: " + prefetch);
@@ -32,6 +38,11 @@ public record WorkOptions(int concurrency, int prefetch, Optional<Duration> time
             throw new IllegalArgumentException(
                     "the time limit must be positive and at most 365 days: " + timeLimit.orElseThrow());
         }
+    }
+
+    /** Creates options without an instance label. */
+    public WorkOptions(int concurrency, int prefetch, Optional<Duration> timeLimit) {
+        this(concurrency, prefetch, timeLimit, "");
     }
 
     /** Creates options without a time limit. */
@@ -46,16 +57,21 @@ public record WorkOptions(int concurrency, int prefetch, Optional<Duration> time
 
     /** Returns a copy with another concurrency. */
     public WorkOptions withConcurrency(int calls) {
-        return new WorkOptions(calls, prefetch, timeLimit);
+        return new WorkOptions(calls, prefetch, timeLimit, instance);
     }
 
     /** Returns a copy with another prefetch. */
     public WorkOptions withPrefetch(int jobs) {
-        return new WorkOptions(concurrency, jobs, timeLimit);
+        return new WorkOptions(concurrency, jobs, timeLimit, instance);
     }
 
     /** Returns a copy with a time limit for each job. */
     public WorkOptions withTimeLimit(Duration limit) {
-        return new WorkOptions(concurrency, prefetch, Optional.of(limit));
+        return new WorkOptions(concurrency, prefetch, Optional.of(limit), instance);
+    }
+
+    /** Returns a copy with an instance label, such as the host name. */
+    public WorkOptions withInstance(String label) {
+        return new WorkOptions(concurrency, prefetch, timeLimit, label);
     }
 }

@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -56,6 +57,16 @@ public final class WorkQueue {
     /** Like {@link #create(QueueOptions)}, with a retention as in {@link QueueUpdate#withRetention}. */
     public CompletableFuture<Void> create(QueueOptions options, Duration retention) {
         return create(options, Retentions.wire(retention));
+    }
+
+    /** Creates the queue, or joins it if it exists, so every replica can call this at startup. An existing queue keeps its settings. */
+    public CompletableFuture<Void> ensure(QueueOptions options) {
+        return create(options).exceptionallyCompose(failure -> {
+            Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+            return cause instanceof PeerLinkException error && error.code() == ErrorCode.GROUP_EXISTS
+                    ? join()
+                    : CompletableFuture.failedFuture(failure);
+        });
     }
 
     private CompletableFuture<Void> create(QueueOptions options, long retentionMs) {

@@ -20,7 +20,7 @@ public interface QueueView {
     /** Returns dead letters in ascending order. The page also ends with the job that reaches 1 MiB of bodies. */
     DeadLetterPage deadLetters(String queue, long afterSequence, int jobsMax);
 
-    /** Returns the READY, DELAYED or LEASED jobs in ascending order. The page also ends after 1 MiB of bodies, and may be empty before the end. */
+    /** Returns the READY, BLOCKED, DELAYED or LEASED jobs in ascending order. The page also ends after 1 MiB of bodies, and may be empty before the end. */
     JobPage list(String queue, State state, long afterSequence, int jobsMax);
 
     record ListedJob(StateView.MessagesView message, Job status) {}
@@ -42,7 +42,9 @@ public interface QueueView {
             long oldestReadyAtMs,
             boolean paused,
             long scheduled,
-            long retentionMs) {}
+            long retentionMs,
+            long blocked,
+            boolean blockOnDead) {}
 
     record Settings(int maxAttempts, long leaseMs, long backoffMs) {}
 
@@ -61,10 +63,12 @@ public interface QueueView {
             long earlierAttempts,
             List<Attempt> history,
             long untilMs,
-            boolean cancelRequested) {}
+            boolean cancelRequested,
+            long blockedBy) {}
 
     enum State {
         READY,
+        BLOCKED,
         DELAYED,
         LEASED,
         CONFIRMED,
@@ -75,7 +79,14 @@ public interface QueueView {
     }
 
     /** @param retriedAtMs if this attempt made the job a dead letter, the time at which it was retried; otherwise 0 */
-    record Attempt(String worker, long startedAtMs, long endedAtMs, Result result, String reason, long retriedAtMs) {}
+    record Attempt(
+            String worker,
+            long startedAtMs,
+            long endedAtMs,
+            Result result,
+            String reason,
+            long retriedAtMs,
+            String instance) {}
 
     enum Result {
         IN_PROGRESS,

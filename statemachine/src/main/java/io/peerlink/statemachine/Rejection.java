@@ -169,7 +169,11 @@ public enum Rejection {
     /** Rejected by the edge: the retention is out of range. */
     BAD_RETENTION(103),
     /** Rejected by the edge: the title is too long or has control characters. */
-    BAD_TITLE(104);
+    BAD_TITLE(104),
+    /** Rejected by the edge: the order key is too long or has control characters. */
+    BAD_ORDER_KEY(105),
+    /** A send with an order key names no queue. */
+    ORDER_WITHOUT_QUEUE(106);
 
     private final int number;
 

@@ -66,6 +66,8 @@ final class InteractionFixture {
         /** A wait for the reply to the direct message. The edge ends the waits of a revoked credential. */
         OPEN_WAIT,
         JOB,
+        /** carol's job, which has the key of alice's waiting job. */
+        ORDER_KEY,
         LEASE,
         DEAD_LETTER,
         REASON,
@@ -124,6 +126,9 @@ final class InteractionFixture {
                         QueueCommands.result(QueueCommand.Action.REJECT, 1, 1).setReason("secret")));
         Stream.of("bob", "carol").forEach(scenario::confirmAll);
         Stream.of("bob", "team", "jobs").forEach(to -> apply(TokenCommands.submit(token, send(to, "pending", TTL_MS))));
+        apply(
+                TokenCommands.submit(token, QueueCommands.ordered(send("jobs", "first", TTL_MS), "key")),
+                scenario.next("carol", QueueCommands.ordered(send("jobs", "second", FOREVER_MS), "key")));
         apply(
                 ChatCommands.edit("alice", "team", 1, "amended"),
                 ChatCommands.react("bob", "team", 1, "applause"),
@@ -204,6 +209,7 @@ final class InteractionFixture {
             case DEAD_LETTER -> job(1);
             case LEASE -> job(2);
             case JOB -> job(3);
+            case ORDER_KEY -> job(5);
             case REASON -> stored("secret");
             case EDIT -> stored("amended");
             case REACTION -> stored("applause");
@@ -329,7 +335,7 @@ final class InteractionFixture {
         return Stream.concat(
                         Stream.of(DIRECT, "team")
                                 .map(conversation -> OutboxCommands.withdrawal("alice", conversation, 2)),
-                        Stream.of(1, 2, 3).map(job -> OutboxCommands.withdrawal("alice", "jobs", job)))
+                        Stream.of(1, 2, 3, 4).map(job -> OutboxCommands.withdrawal("alice", "jobs", job)))
                 .map(withdrawal -> OutboxCommands.command(withdrawal.setRetract(retract)));
     }
 

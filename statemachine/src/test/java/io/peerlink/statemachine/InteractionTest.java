@@ -17,28 +17,28 @@ import org.junit.jupiter.params.provider.EnumSource;
 final class InteractionTest {
     // "=" means the same result as without an event.
     private static final String MESSAGES = """
-            event              MESSAGE    GROUP_MESSAGE  OPEN_WAIT  JOB        LEASE     DEAD_LETTER  REASON  NOTICE
-            NONE               SENT       SENT           waits      READY      LEASED    DEAD         stored  told
-            TOKEN_ROTATED      =          =              =          =          =         =            =       =
-            TOKEN_EXPIRED      =          =              =          =          =         =            =       =
-            TOKEN_COMPROMISED  =          =              =          =          =         =            =       =
-            TOKEN_REVOKED      =          =              =          =          =         =            =       =
-            NAME_LOCKED        =          =              =          =          =         =            =       =
-            NAME_ASSIGNED      =          =              =          =          =         =            =       =
-            NAME_FREED         =          =              =          =          =         =            =       =
-            SENDER_LEAVES      =          =              =          =          =         =            =       =
-            SENDER_BANNED      =          =              =          =          =         =            =       =
-            RECIPIENT_LEAVES   =          LEFT           =          =          =         =            =       =
-            RECIPIENT_BANNED   =          LEFT           =          =          =         =            =       =
-            SENDER_BLOCKED     =          =              =          =          =         =            =       =
-            GROUP_DELETED      =          =              =          FAILED     =         FAILED       =       =
-            CANCELLED          CANCELLED  CANCELLED      ends       CANCELLED  aborting  FAILED       =       =
-            RETRACTED          CANCELLED  CANCELLED      ends       CANCELLED  aborting  FAILED       =       =
-            EXPIRED            EXPIRED    EXPIRED        ends       EXPIRED    =         =            =       =
-            TRIMMED            =          =              =          =          =         =            =       =
-            QUEUE_PURGED       =          =              =          CANCELLED  =         =            =       =
-            SENDER_ERASED      gone       CANCELLED      ends       CANCELLED  aborting  FAILED       gone    =
-            RECIPIENT_ERASED   FAILED     FAILED         ends       =          READY     =            gone    gone
+            event              MESSAGE    GROUP_MESSAGE  OPEN_WAIT  JOB        LEASE     DEAD_LETTER  REASON  NOTICE  ORDER_KEY
+            NONE               SENT       SENT           waits      READY      LEASED    DEAD         stored  told    BLOCKED
+            TOKEN_ROTATED      =          =              =          =          =         =            =       =       =
+            TOKEN_EXPIRED      =          =              =          =          =         =            =       =       =
+            TOKEN_COMPROMISED  =          =              =          =          =         =            =       =       =
+            TOKEN_REVOKED      =          =              =          =          =         =            =       =       =
+            NAME_LOCKED        =          =              =          =          =         =            =       =       =
+            NAME_ASSIGNED      =          =              =          =          =         =            =       =       =
+            NAME_FREED         =          =              =          =          =         =            =       =       =
+            SENDER_LEAVES      =          =              =          =          =         =            =       =       =
+            SENDER_BANNED      =          =              =          =          =         =            =       =       =
+            RECIPIENT_LEAVES   =          LEFT           =          =          =         =            =       =       =
+            RECIPIENT_BANNED   =          LEFT           =          =          =         =            =       =       =
+            SENDER_BLOCKED     =          =              =          =          =         =            =       =       =
+            GROUP_DELETED      =          =              =          FAILED     =         FAILED       =       =       FAILED
+            CANCELLED          CANCELLED  CANCELLED      ends       CANCELLED  aborting  FAILED       =       =       READY
+            RETRACTED          CANCELLED  CANCELLED      ends       CANCELLED  aborting  FAILED       =       =       READY
+            EXPIRED            EXPIRED    EXPIRED        ends       EXPIRED    =         =            =       =       READY
+            TRIMMED            =          =              =          =          =         =            =       =       =
+            QUEUE_PURGED       =          =              =          CANCELLED  =         =            =       =       CANCELLED
+            SENDER_ERASED      gone       CANCELLED      ends       CANCELLED  aborting  FAILED       gone    =       READY
+            RECIPIENT_ERASED   FAILED     FAILED         ends       =          READY     =            gone    gone    =
             """;
 
     private static final String AUTHORITY = """

@@ -84,4 +84,10 @@ final class QueueCommands {
     private static Command build(QueueCommand.Builder command) {
         return Command.newBuilder().setQueueCommand(command).build();
     }
+
+    static Request ordered(Request jobs, String key) {
+        Request.Builder request = jobs.toBuilder();
+        request.getSendMessageBuilder().setOrderKey(key);
+        return request.build();
+    }
 }

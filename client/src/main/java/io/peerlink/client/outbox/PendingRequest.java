@@ -196,6 +196,7 @@ public abstract sealed class PendingRequest {
             return send.getHeadersCount() > 0
                     || !send.getInReplyTo().isEmpty()
                     || send.getNoReceipts()
+                    || !send.getOrderKey().isEmpty()
                     || needsApplicationsFormat();
         }
 
@@ -209,7 +210,9 @@ public abstract sealed class PendingRequest {
 
         @Override
         void routerSupports(int format) {
-            withheld = hasMetadata() && format < (needsApplicationsFormat() ? APPLICATIONS_FORMAT : METADATA_FORMAT);
+            withheld = hasMetadata()
+                    && (format < (needsApplicationsFormat() ? APPLICATIONS_FORMAT : METADATA_FORMAT)
+                            || RecentRequests.isTooNew(send, format));
         }
 
         @Override

@@ -10,6 +10,7 @@ import io.peerlink.protocol.v1.ListOwnReactionsRequest;
 import io.peerlink.protocol.v1.Profile;
 import io.peerlink.protocol.v1.PutUserRequest;
 import io.peerlink.protocol.v1.Request;
+import io.peerlink.protocol.v1.Send;
 import io.peerlink.protocol.v1.SetMuteRequest;
 import io.peerlink.protocol.v1.SetReactionRequest;
 import io.peerlink.protocol.v1.SetWebhookRequest;
@@ -51,6 +52,7 @@ public final class RecentRequests {
                         && (history.getByName() || history.hasAfterSequence() || history.getStates()))
                 || (call instanceof UpdateGroupRequest group && (group.hasTitle() || group.hasRetentionMs()))
                 || (call instanceof UpdateQueueRequest queue && queue.hasRetentionMs())
+                || (call instanceof Send send && !send.getOrderKey().isEmpty())
                 || (call instanceof PutUserRequest user && isUnlisted(user.getProfile()))
                 || (call instanceof SetWebhookRequest webhook && webhook.getUntilRead())
                 || (call instanceof CreateTokenRequest token

@@ -240,6 +240,7 @@ public final class QueueWorker implements Worker {
     private void lease(int jobs) {
         leaseId = LEASE_IDS.nextLong() | 1;
         LeaseJobsRequest request = LeaseJobsRequest.newBuilder()
+                .setInstance(options.instance())
                 .setQueue(queue)
                 .setLeaseId(leaseId)
                 .setJobsMax(jobs)

@@ -37,6 +37,7 @@ final class QueueCollector implements MultiCollector {
                 Labels name = Labels.of("queue", queue.name());
                 jobs.dataPoint(gauge(name.add("state", "ready"), queue.counts().ready()))
                         .dataPoint(gauge(name.add("state", "scheduled"), queue.scheduled()))
+                        .dataPoint(gauge(name.add("state", "blocked"), queue.blocked()))
                         .dataPoint(gauge(
                                 name.add("state", "delayed"), queue.counts().delayed()))
                         .dataPoint(gauge(

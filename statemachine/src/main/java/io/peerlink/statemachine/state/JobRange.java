@@ -2,11 +2,17 @@ package io.peerlink.statemachine.state;
 
 import io.peerlink.state.v1.AttemptRecord;
 import io.peerlink.state.v1.AttemptResult;
+import io.peerlink.state.v1.JobPointer;
 import io.peerlink.state.v1.JobRun;
 import io.peerlink.state.v1.JobState;
+import io.peerlink.state.v1.OrderKeyRecord;
+import io.peerlink.state.v1.QueueRecordOrBuilder;
 import io.peerlink.statemachine.store.KeyCodec;
 import io.peerlink.statemachine.store.Rows;
+import io.peerlink.statemachine.store.Table;
+import java.util.Arrays;
 import java.util.Comparator;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -34,9 +40,28 @@ public record JobRange(long first, JobRun run) {
                 : run.getHistory(run.getHistoryCount() - 1);
     }
 
-    /** Returns true if the jobs are ready or delayed. */
+    /** Returns true if the jobs are ready, delayed or blocked. */
     public boolean isWaiting() {
-        return state() == JobState.JOB_NEW || state() == JobState.JOB_RETRY || state() == JobState.JOB_DELAYED;
+        return isReady() || state() == JobState.JOB_DELAYED || state() == JobState.JOB_BLOCKED;
+    }
+
+    public boolean isReady() {
+        return state() == JobState.JOB_NEW || state() == JobState.JOB_RETRY || state() == JobState.JOB_TURN;
+    }
+
+    public boolean isOrdered() {
+        return !run.getOrderKey().isEmpty();
+    }
+
+    /** Returns the key of this row's first job in BLOCKED_JOBS. */
+    public byte[] positionKey(String queue) {
+        return KeyCodec.numbered(queue, run.getOrderKey(), first + run.getPositionOffset());
+    }
+
+    /** Returns the sequence of the job that holds this row's order key, or 0. */
+    public long keyHolder(Rows rows, String queue) {
+        OrderKeyRecord key = isOrdered() ? rows.get(Tables.ORDER_KEYS, KeyCodec.names(queue, run.getOrderKey())) : null;
+        return key == null ? 0 : key.getHolder();
     }
 
     public boolean isHeldBy(String worker, long leaseId) {
@@ -120,6 +145,40 @@ public record JobRange(long first, JobRun run) {
         var entry = rows.ceiling(
                 Tables.JOB_INDEX, indexKey(queue, state, first), KeyCodec.after(indexKey(queue, state, last)));
         return entry == null ? null : find(rows, queue, entry.lastNumber(), entry.lastNumber());
+    }
+
+    /** Returns the next row that may hold new jobs, or null. It passes any number of ordered jobs with one seek. */
+    public static @Nullable JobRange findNew(Rows rows, String queue, QueueRecordOrBuilder record, long from) {
+        if (record.getNewJobs() == 0) {
+            return null;
+        }
+        JobRange row = find(rows, queue, Math.max(from, record.getNewFrom()), Long.MAX_VALUE);
+        return row != null && row.state() != JobState.JOB_NEW && row.followsOrderedJob(record)
+                ? findIndexed(rows, queue, JobState.JOB_NEW, row.first(), Long.MAX_VALUE)
+                : row;
+    }
+
+    boolean followsOrderedJob(QueueRecordOrBuilder record) {
+        return record.getOrderedFrom() > 0 && first >= record.getOrderedFrom();
+    }
+
+    /** Returns the ordered job whose turn is next, or null. */
+    public static @Nullable JobRange findTurn(Rows rows, String queue, QueueRecordOrBuilder record) {
+        return record.getTurnJobs() == 0
+                ? null
+                : follow(rows, queue, Tables.TURNS, KeyCodec.numbered(queue, record.getTurnFrom()));
+    }
+
+    /** Returns the row that the first pointer from this key on names, or null. Only the key's last number may differ. */
+    public static @Nullable JobRange follow(Rows rows, String queue, Table<JobPointer> index, byte[] from) {
+        var pointer = rows.ceiling(index, from, KeyCodec.endOf(Arrays.copyOf(from, from.length - Long.BYTES)));
+        return pointer == null
+                ? null
+                : new JobRange(
+                        pointer.value().getFirst(),
+                        Objects.requireNonNull(rows.get(
+                                Tables.JOBS,
+                                KeyCodec.numbered(queue, pointer.value().getFirst()))));
     }
 
     /** Returns the first row of dead letters that has a job in {@code first..last}, or null. */

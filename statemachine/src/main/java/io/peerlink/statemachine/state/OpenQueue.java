@@ -1,6 +1,7 @@
 package io.peerlink.statemachine.state;
 
 import com.google.protobuf.Empty;
+import io.peerlink.state.v1.JobPointer;
 import io.peerlink.state.v1.JobRun;
 import io.peerlink.state.v1.JobState;
 import io.peerlink.state.v1.LastLeaseRecord;
@@ -9,6 +10,7 @@ import io.peerlink.state.v1.QueueRecord;
 import io.peerlink.state.v1.QueueRecordOrBuilder;
 import io.peerlink.statemachine.Effect;
 import io.peerlink.statemachine.store.KeyCodec;
+import io.peerlink.statemachine.store.Table;
 import io.peerlink.statemachine.store.Transaction;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -16,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * One queue while an entry is applied. Apply thread only.
  *
- * <p>Every change of a JOBS row goes through this class, which keeps the counts and JOB_INDEX equal to the rows.
+ * <p>Every change of a JOBS row goes through this class, which keeps the counts and the indexes equal to the rows.
  */
 public final class OpenQueue {
     private final Transaction transaction;
@@ -45,11 +47,15 @@ public final class OpenQueue {
 
     /** Returns the jobs that count towards the queue's limit: unfinished jobs and dead letters. */
     public long size() {
-        return available() + record.getDelayedJobs() + record.getLeasedJobs() + record.getDeadJobs();
+        return available()
+                + record.getDelayedJobs()
+                + record.getLeasedJobs()
+                + record.getDeadJobs()
+                + record.getBlockedJobs();
     }
 
     private long available() {
-        return record.getNewJobs() + record.getRetryJobs();
+        return record.getNewJobs() + record.getRetryJobs() + record.getTurnJobs();
     }
 
     public void configure(int maxAttempts, long leaseMs, long backoffMs, boolean paused) {
@@ -57,6 +63,19 @@ public final class OpenQueue {
                 .setLeaseMs(leaseMs)
                 .setBackoffMs(backoffMs)
                 .setPaused(paused);
+    }
+
+    public void blockOnDead(boolean blocks) {
+        record.setBlockOnDead(blocks);
+    }
+
+    public long takeTurn() {
+        return record.setLastTurn(record.getLastTurn() + 1).getLastTurn();
+    }
+
+    /** Reserves a position after all jobs for a dead letter, and returns its distance from the newest job's sequence. */
+    public long takePosition() {
+        return record.setRejoined(record.getRejoined() + 1).getRejoined();
     }
 
     void countScheduled(int by) {
@@ -69,6 +88,9 @@ public final class OpenQueue {
 
     /** Adds new jobs, which have higher sequences than all others. */
     public void add(JobRange jobs) {
+        if (jobs.isOrdered() && record.getOrderedFrom() == 0) {
+            record.setOrderedFrom(jobs.first());
+        }
         if (record.getNewJobs() == 0) {
             record.setNewFrom(jobs.first());
         }
@@ -135,10 +157,36 @@ public final class OpenQueue {
      * returns the row after it.
      */
     public @Nullable JobRange nextNew() {
-        JobRange row =
-                record.getNewJobs() == 0 ? null : JobRange.find(transaction, name, record.getNewFrom(), Long.MAX_VALUE);
+        JobRange row = JobRange.findNew(transaction, name, record, 0);
         if (row != null) {
             record.setNewFrom(row.state() == JobState.JOB_NEW ? row.first() : row.last() + 1);
+        }
+        return row;
+    }
+
+    /** Returns the next row to lease, or null. Retries come first. Like {@link #nextNew}, it can return a row that is no longer new. */
+    public @Nullable JobRange nextAvailable() {
+        JobRange retry = firstRetry();
+        if (retry != null) {
+            return retry;
+        }
+        JobRange unordered = nextNew();
+        JobRange turn = JobRange.findTurn(transaction, name, record);
+        if (turn == null) {
+            return unordered;
+        }
+        record.setTurnFrom(turn.run().getTurn());
+        return unordered != null && unordered.first() <= turn.run().getBehind() ? unordered : turn;
+    }
+
+    /** Returns the blocked row with the lowest sequence, or null. */
+    public @Nullable JobRange firstBlocked() {
+        JobRange row = record.getBlockedJobs() == 0
+                ? null
+                : JobRange.findIndexed(
+                        transaction, name, JobState.JOB_BLOCKED, record.getBlockedFrom(), Long.MAX_VALUE);
+        if (row != null) {
+            record.setBlockedFrom(row.first());
         }
         return row;
     }
@@ -172,6 +220,10 @@ public final class OpenQueue {
         if (row.state() == JobState.JOB_RETRY && (record.getRetryJobs() == 0 || row.first() < record.getRetryFrom())) {
             record.setRetryFrom(row.first());
         }
+        if (row.state() == JobState.JOB_BLOCKED
+                && (record.getBlockedJobs() == 0 || row.first() < record.getBlockedFrom())) {
+            record.setBlockedFrom(row.first());
+        }
         account(row, 1);
     }
 
@@ -184,6 +236,14 @@ public final class OpenQueue {
             case JOB_DELAYED -> record.setDelayedJobs(record.getDelayedJobs() + jobs);
             case JOB_LEASED -> record.setLeasedJobs(record.getLeasedJobs() + jobs);
             case JOB_DEAD -> record.setDeadJobs(record.getDeadJobs() + jobs);
+            case JOB_BLOCKED -> {
+                record.setBlockedJobs(record.getBlockedJobs() + jobs);
+                point(Tables.BLOCKED_JOBS, row.positionKey(name), row, sign);
+            }
+            case JOB_TURN -> {
+                record.setTurnJobs(record.getTurnJobs() + jobs);
+                point(Tables.TURNS, KeyCodec.numbered(name, row.run().getTurn()), row, sign);
+            }
             default -> {
                 return;
             }
@@ -191,6 +251,7 @@ public final class OpenQueue {
         record.setBytes(record.getBytes() + sign * row.run().getBytes());
         if (row.state() == JobState.JOB_RETRY
                 || row.state() == JobState.JOB_DEAD
+                || row.followsOrderedJob(record)
                 || (indexesUnfinished && row.state() != JobState.JOB_NEW)) {
             byte[] key = JobRange.indexKey(name, row.state(), row.first());
             if (sign > 0) {
@@ -198,6 +259,15 @@ public final class OpenQueue {
             } else {
                 transaction.delete(Tables.JOB_INDEX, key);
             }
+        }
+    }
+
+    private void point(Table<JobPointer> index, byte[] key, JobRange row, int sign) {
+        if (sign > 0) {
+            transaction.put(
+                    index, key, JobPointer.newBuilder().setFirst(row.first()).build());
+        } else {
+            transaction.delete(index, key);
         }
     }
 

@@ -18,6 +18,7 @@ import io.peerlink.state.v1.InboxRun;
 import io.peerlink.state.v1.IncarnationRecord;
 import io.peerlink.state.v1.InvitationRecord;
 import io.peerlink.state.v1.InviteRecord;
+import io.peerlink.state.v1.JobPointer;
 import io.peerlink.state.v1.JobRun;
 import io.peerlink.state.v1.LastLeaseRecord;
 import io.peerlink.state.v1.LeaseRecord;
@@ -27,6 +28,7 @@ import io.peerlink.state.v1.MessageRun;
 import io.peerlink.state.v1.MuteRecord;
 import io.peerlink.state.v1.NameRecord;
 import io.peerlink.state.v1.NotifiedRecord;
+import io.peerlink.state.v1.OrderKeyRecord;
 import io.peerlink.state.v1.OutcomeRecord;
 import io.peerlink.state.v1.PeerRecord;
 import io.peerlink.state.v1.ProfileRecord;
@@ -118,6 +120,11 @@ public final class Tables {
     public static final Table<ProfileRecord> UNLISTED_PROFILES =
             new Table<>(ColumnFamily.UNLISTED_PROFILES, ProfileRecord.parser());
     public static final Table<Empty> SHORT_RETENTIONS = new Table<>(ColumnFamily.SHORT_RETENTIONS, Empty.parser());
+
+    public static final Table<OrderKeyRecord> ORDER_KEYS =
+            new Table<>(ColumnFamily.ORDER_KEYS, OrderKeyRecord.parser());
+    public static final Table<JobPointer> BLOCKED_JOBS = new Table<>(ColumnFamily.BLOCKED_JOBS, JobPointer.parser());
+    public static final Table<JobPointer> TURNS = new Table<>(ColumnFamily.TURNS, JobPointer.parser());
 
     private static final byte[] APPLIED_KEY = KeyCodec.name("applied");
 

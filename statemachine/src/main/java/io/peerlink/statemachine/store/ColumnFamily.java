@@ -120,7 +120,13 @@ public enum ColumnFamily {
     // peer -> ProfileRecord: the profiles that no search finds
     UNLISTED_PROFILES(55),
     // group -> empty: the groups whose own retention is too short for the pass over all conversations
-    SHORT_RETENTIONS(56);
+    SHORT_RETENTIONS(56),
+    // queue |0| order key -> OrderKeyRecord
+    ORDER_KEYS(57),
+    // queue |0| order key |0| position -> JobPointer: the rows in state JOB_BLOCKED
+    BLOCKED_JOBS(58),
+    // queue |0| turn -> JobPointer: the rows in state JOB_TURN
+    TURNS(59);
 
     private static final int LAST_OF_BASELINE = 22;
 

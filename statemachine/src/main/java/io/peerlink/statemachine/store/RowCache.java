@@ -35,7 +35,8 @@ final class RowCache {
             case CONVERSATIONS -> 20 * MIB;
             case INCARNATIONS -> 16 * MIB;
             case NAMES, PEERS, CURSORS -> 8 * MIB;
-            case INBOX, OUTCOMES, GROUPS, MEMBERS, TOKENS, QUEUES, JOBS, LEASES, FLOORS, SWEEP, WEBHOOKS -> MIB;
+            case INBOX, OUTCOMES, GROUPS, MEMBERS, TOKENS, QUEUES, JOBS, LEASES, FLOORS, SWEEP, WEBHOOKS, ORDER_KEYS ->
+                MIB;
             default -> 0;
         };
     }

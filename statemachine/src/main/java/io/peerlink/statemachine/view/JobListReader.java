@@ -9,8 +9,10 @@ import io.peerlink.statemachine.state.Tables;
 import io.peerlink.statemachine.store.KeyCodec;
 import io.peerlink.statemachine.store.Rows;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Reads one page of a queue's unfinished jobs in one state. An instance serves one call. */
@@ -58,16 +60,22 @@ final class JobListReader {
         return new QueueView.JobPage(jobs, 0);
     }
 
-    /** Returns the next row that may have jobs in this state. Jobs are first leased in order, so every retry precedes every new job. */
+    /** Returns the next row that may have jobs in this state. */
     private @Nullable JobRange find(QueueView.State state, long from) {
         return switch (state) {
-            case READY -> {
-                JobRange retry =
-                        indexed(JobState.JOB_RETRY, record.getRetryJobs(), Math.max(from, record.getRetryFrom()));
-                yield retry != null || record.getNewJobs() == 0
-                        ? retry
-                        : JobRange.find(rows, queue, Math.max(from, record.getNewFrom()), Long.MAX_VALUE);
-            }
+            case READY ->
+                Stream.of(
+                                indexed(
+                                        JobState.JOB_RETRY,
+                                        record.getRetryJobs(),
+                                        Math.max(from, record.getRetryFrom())),
+                                indexed(JobState.JOB_TURN, record.getTurnJobs(), from),
+                                JobRange.findNew(rows, queue, record, from))
+                        .filter(Objects::nonNull)
+                        .min(Comparator.comparingLong(JobRange::first))
+                        .orElse(null);
+            case BLOCKED ->
+                indexed(JobState.JOB_BLOCKED, record.getBlockedJobs(), Math.max(from, record.getBlockedFrom()));
             case DELAYED -> indexed(JobState.JOB_DELAYED, record.getDelayedJobs(), from);
             case LEASED -> indexed(JobState.JOB_LEASED, record.getLeasedJobs(), from);
             default -> throw new IllegalArgumentException("no list of " + state + " jobs");

@@ -51,12 +51,14 @@ final class JobStatusReader {
                         .map(JobStatusReader::attempt)
                         .toList(),
                 untilMs,
-                row.run().getCancelRequested());
+                row.run().getCancelRequested(),
+                row.state() == JobState.JOB_BLOCKED ? row.keyHolder(rows, queue) : 0);
     }
 
     private static QueueView.State state(JobState state) {
         return switch (state) {
-            case JOB_NEW, JOB_RETRY -> QueueView.State.READY;
+            case JOB_BLOCKED -> QueueView.State.BLOCKED;
+            case JOB_NEW, JOB_RETRY, JOB_TURN -> QueueView.State.READY;
             case JOB_DELAYED -> QueueView.State.DELAYED;
             case JOB_LEASED -> QueueView.State.LEASED;
             case JOB_CONFIRMED -> QueueView.State.CONFIRMED;
@@ -83,6 +85,7 @@ final class JobStatusReader {
                 attempt.getEndedAtMs(),
                 result,
                 attempt.getReason(),
-                attempt.getRetriedAtMs());
+                attempt.getRetriedAtMs(),
+                attempt.getInstance());
     }
 }

@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Reads queues. Each call uses its own snapshot. Thread-safe. */
 final class SnapshotQueueView implements QueueView {
@@ -79,7 +80,7 @@ final class SnapshotQueueView implements QueueView {
                 group.getPrivate(),
                 group.getMemberCount(),
                 new Counts(
-                        queue.getNewJobs() + queue.getRetryJobs(),
+                        queue.getNewJobs() + queue.getRetryJobs() + queue.getTurnJobs(),
                         queue.getDelayedJobs(),
                         queue.getLeasedJobs(),
                         queue.getDeadJobs()),
@@ -92,21 +93,25 @@ final class SnapshotQueueView implements QueueView {
                 oldestReadyAtMs(rows, name, queue),
                 queue.getPaused(),
                 queue.getScheduledJobs(),
-                group.getRetentionMs()));
+                group.getRetentionMs(),
+                queue.getBlockedJobs(),
+                queue.getBlockOnDead()));
     }
 
-    /** Jobs are first leased in order, so every retry is older than every new job. */
+    /** Compares the first retry, the first new job, and the ordered job whose turn is next. */
     private static long oldestReadyAtMs(Rows rows, String name, QueueRecord queue) {
-        JobRange row = null;
-        if (queue.getRetryJobs() > 0) {
-            row = JobRange.findIndexed(rows, name, JobState.JOB_RETRY, queue.getRetryFrom(), Long.MAX_VALUE);
-        } else if (queue.getNewJobs() > 0) {
-            row = JobRange.find(rows, name, queue.getNewFrom(), Long.MAX_VALUE);
-            for (int skipped = 0; row != null && row.state() != JobState.JOB_NEW && skipped < SKIPPED_MAX; skipped++) {
-                row = JobRange.find(rows, name, row.last() + 1, Long.MAX_VALUE);
-            }
+        JobRange retry = queue.getRetryJobs() == 0
+                ? null
+                : JobRange.findIndexed(rows, name, JobState.JOB_RETRY, queue.getRetryFrom(), Long.MAX_VALUE);
+        JobRange fresh = JobRange.findNew(rows, name, queue, 0);
+        for (int skipped = 0; fresh != null && fresh.state() != JobState.JOB_NEW && skipped < SKIPPED_MAX; skipped++) {
+            fresh = JobRange.findNew(rows, name, queue, fresh.last() + 1);
         }
-        return row == null ? 0 : row.run().getSentAtMs();
+        return Stream.of(retry, fresh, JobRange.findTurn(rows, name, queue))
+                .filter(Objects::nonNull)
+                .mapToLong(row -> row.run().getSentAtMs())
+                .min()
+                .orElse(0);
     }
 
     @Override

@@ -9,6 +9,7 @@ import io.peerlink.integration.support.web.WebResponse;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -218,5 +219,32 @@ final class WebQueueIT {
                         .expect(200)
                         .text("id"))
                 .isEqualTo("e/1");
+    }
+
+    @Test
+    void aDeadLetterCanBlockItsOrderKey() {
+        WebClient ledger = web.register("ledger");
+        ledger.post("/v1/queues", "{'name':'postings','on_dead':'block'}").expect(201);
+        String send = "/v1/conversations/postings/messages?order_key=";
+        Stream.of("K%C3%B6ln", "K%C3%B6ln", "Bonn")
+                .forEach(key -> ledger.request("POST", send + key, "job").expect(201));
+        Stream.of("", "%0A", "x".repeat(129))
+                .forEach(key -> ledger.request("POST", send + key, "job").expect(400, "BAD_REQUEST"));
+        WebResponse lease = ledger.post("/v1/queues/postings/leases?max=9&instance=pod-1", "")
+                .expect(200);
+        assertThat(lease.column("jobs", "id", "order_key")).containsExactly("postings/1 Köln", "postings/3 Bonn");
+        ledger.post("/v1/queues/postings/leases/" + lease.text("lease") + "/reject", "{'jobs':['postings/1']}")
+                .expect(204);
+
+        assertThat(ledger.get("/v1/queues/postings/jobs?state=blocked").column("jobs", "id", "blocked_by"))
+                .containsExactly("postings/2 postings/1");
+        assertThat(WebResponse.values(ledger.get("/v1/queues/postings").json(), "on_dead", "ready", "blocked"))
+                .isEqualTo("block 0 1");
+        assertThat(ledger.get("/v1/conversations/postings/messages/1/status").body())
+                .contains("pod-1");
+        ledger.request("PATCH", "/v1/queues/postings", "{\"on_dead\":\"continue\"}")
+                .expect(200);
+        assertThat(ledger.post("/v1/queues/postings/leases?wait=30s", "").column("jobs", "id"))
+                .containsExactly("postings/2");
     }
 }

@@ -37,7 +37,8 @@ public final class ErrorMapper {
             case EDIT_BY_OTHER, CONFINED -> ErrorCode.NOT_PERMITTED;
             case EDIT_OF_SEALED, EDIT_TOO_LATE -> ErrorCode.NOT_EDITABLE;
             case EDIT_TOO_LARGE -> ErrorCode.BODY_TOO_LARGE;
-            case BAD_TITLE -> ErrorCode.BAD_REQUEST;
+            case ORDER_WITHOUT_QUEUE -> ErrorCode.NOT_A_QUEUE;
+            case BAD_TITLE, BAD_ORDER_KEY -> ErrorCode.BAD_REQUEST;
             default -> ErrorCode.valueOf(rejection.name());
         };
     }
@@ -161,6 +162,8 @@ public final class ErrorMapper {
             case TOO_MANY_REACTIONS -> "the message has too many different reactions (limit 20)";
             case CONFINED -> "the users of your issuer can send direct messages only to its back end (direct-messages)";
             case BAD_RETENTION -> "the retention must be at least 1 s, and at most retention.max";
+            case BAD_ORDER_KEY -> "the order key must have at most 128 bytes, without control characters";
+            case ORDER_WITHOUT_QUEUE -> "only a job can have an order key, and no queue has this name";
             case BAD_TITLE -> "the title must have at most 100 characters, without control characters";
             case UNKNOWN_MESSAGE -> "you have no message with this id";
             case NOT_THE_SENDER ->
@@ -245,7 +248,8 @@ public final class ErrorMapper {
             case TOO_MANY_REACTIONS -> "use a key that the message already has";
             case CONFINED -> "write to the back end, or in a group";
             case BAD_RETENTION -> "choose a time in that range, or ask an operator to raise retention.max";
-            case BAD_TITLE -> "shorten it, and remove line breaks and tabs";
+            case ORDER_WITHOUT_QUEUE -> "create the queue, or omit the key; other messages are always in order";
+            case BAD_TITLE, BAD_ORDER_KEY -> "shorten it, and remove line breaks and tabs";
             case NOT_THE_SENDER -> "ask the sender or an admin";
             case NOT_A_BACK_END -> "ask an operator to run: peerlink admin grant NAME --issuer ISSUER";
             case UNKNOWN_WEBHOOK -> "set one with: peerlink webhook set URL";

@@ -7,7 +7,9 @@ import io.peerlink.log.v1.SendMessage;
 import io.peerlink.protocol.v1.Header;
 import io.peerlink.protocol.v1.Messages;
 import io.peerlink.protocol.v1.Send;
+import io.peerlink.server.edge.auth.Signatures;
 import io.peerlink.statemachine.Rejection;
+import java.util.Base64;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -16,9 +18,11 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Validates a message's headers and {@code in_reply_to}, and translates them to and from their stored form. */
+/** Validates a message's headers, order key and {@code in_reply_to}, and translates them to and from their stored form. */
 final class MetadataMapper {
     private static final int HEADERS_MAX = 32;
+    private static final int ORDER_KEY_BYTES_MAX = 128;
+    private static final int ORDER_HASH_BYTES = 16;
     private static final int HEADER_BYTES_MAX = 4_096;
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9._-]{1,64}");
     private static final Pattern MESSAGE_ID = Pattern.compile("([^/]{1,129})/([1-9][0-9]{0,17})");
@@ -26,12 +30,18 @@ final class MetadataMapper {
     private MetadataMapper() {}
 
     static boolean isPresent(Send send) {
-        return send.getHeadersCount() > 0 || !send.getInReplyTo().isEmpty();
+        return send.getHeadersCount() > 0
+                || !send.getInReplyTo().isEmpty()
+                || !send.getOrderKey().isEmpty();
     }
 
     static Optional<Rejection> fault(Send send) {
         if (!isPresent(send)) {
             return Optional.empty();
+        }
+        if (send.getOrderKeyBytes().size() > ORDER_KEY_BYTES_MAX
+                || send.getOrderKey().chars().anyMatch(Character::isISOControl)) {
+            return Optional.of(Rejection.BAD_ORDER_KEY);
         }
         if (send.getHeadersCount() > HEADERS_MAX) {
             return Optional.of(Rejection.BAD_HEADERS);
@@ -67,6 +77,7 @@ final class MetadataMapper {
             return ByteString.EMPTY;
         }
         MessageMetadata.Builder metadata = MessageMetadata.newBuilder()
+                .setOrderKey(send.getOrderKey())
                 .setInReplyTo(messageId(send.getInReplyTo()).orElse(""));
         send.getHeadersList()
                 .forEach(header ->
@@ -85,6 +96,17 @@ final class MetadataMapper {
         return command;
     }
 
+    /** Hashes the order key for the indexes, so that a retraction removes the only copy of its text. */
+    static String orderHash(Send send) {
+        return send.getOrderKey().isEmpty()
+                ? ""
+                : Base64.getEncoder()
+                        .withoutPadding()
+                        .encodeToString(Signatures.sha256(send.getOrderKeyBytes())
+                                .substring(0, ORDER_HASH_BYTES)
+                                .toByteArray());
+    }
+
     static Messages.Builder decode(ByteString stored) {
         Messages.Builder messages = Messages.newBuilder();
         if (stored.isEmpty()) {
@@ -96,7 +118,7 @@ final class MetadataMapper {
                     .forEach(header -> messages.addHeadersBuilder()
                             .setName(header.getName())
                             .setValue(header.getValue()));
-            return messages.setInReplyTo(metadata.getInReplyTo());
+            return messages.setInReplyTo(metadata.getInReplyTo()).setOrderKey(metadata.getOrderKey());
         } catch (InvalidProtocolBufferException e) {
             throw new IllegalStateException("a stored message has unreadable metadata", e);
         }

@@ -22,6 +22,7 @@ import java.util.function.Predicate;
 /** Validates queue requests and translates them to log commands. The unary ones throw {@link RouterException}. */
 public final class QueueMapper {
     private static final int JOBS_MAX = 1_000;
+    private static final int INSTANCE_MAX = 64;
     private static final int ATTEMPTS_DEFAULT = 5;
     private static final int ATTEMPTS_MAX = 1_000;
     private static final long LEASE_MS_DEFAULT = 30_000;
@@ -66,7 +67,8 @@ public final class QueueMapper {
                                     .setMaxAttempts((int) attempts)
                                     .setLeaseMs(leaseMs)
                                     .setBackoffMs(backoffMs)
-                                    .setPaused(wanted.getPaused())),
+                                    .setPaused(wanted.getPaused())
+                                    .setBlockOnDead(wanted.getSettings().getBlockOnDead())),
                     checksum);
         }
     }
@@ -81,10 +83,16 @@ public final class QueueMapper {
     }
 
     public static Command lease(Principal caller, LeaseJobsRequest request, long leaseId) {
+        if (!ProfileMapper.fits(request.getInstance(), INSTANCE_MAX)) {
+            throw badRequest(
+                    "the instance label must have at most 64 characters, without control characters",
+                    "use a host name or a pod name");
+        }
         return build(command(caller, request.getQueue())
                 .setLeaseId(leaseId)
                 .setLease(QueueCommand.Lease.newBuilder()
                         .setJobsMax(jobsMax(request))
+                        .setInstance(request.getInstance())
                         .setNoPrefetch(request.getNoPrefetch())));
     }
 
@@ -145,6 +153,9 @@ public final class QueueMapper {
         }
         if (request.hasRetentionMs()) {
             update.setRetentionMs(request.getRetentionMs());
+        }
+        if (request.hasBlockOnDead()) {
+            update.setBlockOnDead(request.getBlockOnDead());
         }
         if (request.hasPaused()) {
             update.setPaused(request.getPaused());

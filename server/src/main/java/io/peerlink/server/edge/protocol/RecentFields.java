@@ -18,22 +18,25 @@ public final class RecentFields {
 
     public static boolean areUsedBy(Message call) {
         return (call instanceof SubmitRequest submit && areUsedBy(submit.getRequest()))
-                || (call instanceof Request request && areInSettings(request))
+                || (call instanceof Request request && areIn(request))
                 || (call instanceof GetHistoryRequest history && (history.hasAfterSequence() || history.getStates()))
                 || (call instanceof UpdateGroupRequest group && (group.hasTitle() || group.hasRetentionMs()))
-                || (call instanceof UpdateQueueRequest queue && queue.hasRetentionMs())
+                || (call instanceof UpdateQueueRequest queue && (queue.hasRetentionMs() || queue.getBlockOnDead()))
                 || (call instanceof PutUserRequest user && isUnlisted(user.getProfile()))
                 || (call instanceof SetWebhookRequest webhook && webhook.getUntilRead())
                 || (call instanceof CreateTokenRequest token
                         && token.getScopesList().contains(TokenScope.SCOPE_SELF));
     }
 
-    private static boolean areInSettings(Request request) {
+    private static boolean areIn(Request request) {
         return switch (request.getKindCase()) {
             case CREATE_GROUP ->
                 !request.getCreateGroup().getTitle().isEmpty()
                         || request.getCreateGroup().getRetentionMs() != 0;
-            case CREATE_QUEUE -> request.getCreateQueue().getSettings().getRetentionMs() != 0;
+            case CREATE_QUEUE ->
+                request.getCreateQueue().getSettings().getRetentionMs() != 0
+                        || request.getCreateQueue().getSettings().getBlockOnDead();
+            case SEND -> !request.getSend().getOrderKey().isEmpty();
             case SET_PROFILE -> isUnlisted(request.getSetProfile().getProfile());
             default -> false;
         };

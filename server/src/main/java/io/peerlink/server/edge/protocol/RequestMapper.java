@@ -198,6 +198,7 @@ public final class RequestMapper {
                 .setInboxMax(limits.inboxMessages())
                 .setInboxBytesMax(limits.inboxBytes())
                 .setNoReceipts(send.getNoReceipts())
+                .setOrderKey(MetadataMapper.orderHash(send))
                 .addAllConfinedIssuers(chat.confinedIssuers())
                 .setMetadata(fault.isEmpty() ? MetadataMapper.encode(send) : ByteString.EMPTY);
         if (send.hasSchedule()) {

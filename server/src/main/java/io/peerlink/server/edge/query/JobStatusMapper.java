@@ -12,7 +12,13 @@ public final class JobStatusMapper {
     public static JobStatus status(QueueView.Job job) {
         boolean cancelled = job.state() == QueueView.State.CANCELLED;
         JobStatus.Builder status = JobStatus.newBuilder()
-                .setState(cancelled ? JobState.JOB_EXPIRED : JobState.valueOf("JOB_" + job.state()))
+                .setState(
+                        switch (job.state()) {
+                            case CANCELLED -> JobState.JOB_EXPIRED;
+                            case BLOCKED -> JobState.JOB_READY;
+                            default -> JobState.valueOf("JOB_" + job.state());
+                        })
+                .setBlockedBy(job.blockedBy())
                 .setCancelled(cancelled)
                 .setCancelRequested(job.cancelRequested())
                 .setAttempts(job.attempts())
@@ -21,6 +27,7 @@ public final class JobStatusMapper {
         job.history()
                 .forEach(attempt -> status.addHistoryBuilder()
                         .setWorker(attempt.worker())
+                        .setInstance(attempt.instance())
                         .setStartedAtMs(attempt.startedAtMs())
                         .setEndedAtMs(attempt.endedAtMs())
                         .setResult(AttemptResult.valueOf("ATTEMPT_" + attempt.result()))

@@ -186,11 +186,12 @@ public final class QueueHandler {
         QueueView.State state = switch (request.getState()) {
             case JOB_READY -> QueueView.State.READY;
             case JOB_DELAYED -> QueueView.State.DELAYED;
+            case JOB_BLOCKED -> QueueView.State.BLOCKED;
             case JOB_LEASED -> QueueView.State.LEASED;
             default ->
                 throw new RouterException(
                         ErrorCode.BAD_REQUEST,
-                        "only ready, delayed and leased jobs can be listed",
+                        "only ready, blocked, delayed and leased jobs can be listed",
                         "choose one of these states, or list the dead letters");
         };
         return QueueResponses.jobs(

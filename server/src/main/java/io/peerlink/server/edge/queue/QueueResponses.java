@@ -47,6 +47,7 @@ final class QueueResponses {
                 .setSettings(QueueSettings.newBuilder()
                         .setMaxAttempts(queue.settings().maxAttempts())
                         .setLeaseMs(queue.settings().leaseMs())
+                        .setBlockOnDead(queue.blockOnDead())
                         .setRetentionMs(retention.ofQueue(queue.retentionMs()))
                         .setBackoffMs(queue.settings().backoffMs()))
                 .setPrivate(queue.isPrivate())
@@ -62,6 +63,7 @@ final class QueueResponses {
                 .setExpiredTotal(queue.totals().expired())
                 .setCancelledTotal(queue.totals().cancelled())
                 .setPaused(queue.paused())
+                .setBlocked(queue.blocked())
                 .setScheduled(queue.scheduled())
                 .setOldestReadyAtMs(queue.oldestReadyAtMs())
                 .build();

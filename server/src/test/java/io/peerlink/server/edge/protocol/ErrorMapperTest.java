@@ -28,7 +28,8 @@ final class ErrorMapperTest {
                         .replaceFirst("^EDIT_(OF_SEALED|TOO_LATE)$", "NOT_EDITABLE")
                         .replaceFirst("^(EDIT_BY_OTHER|CONFINED)$", "NOT_PERMITTED")
                         .replace("EDIT_TOO_LARGE", "BODY_TOO_LARGE")
-                        .replace("BAD_TITLE", "BAD_REQUEST")
+                        .replaceFirst("^BAD_(TITLE|ORDER_KEY)$", "BAD_REQUEST")
+                        .replace("ORDER_WITHOUT_QUEUE", "NOT_A_QUEUE")
                         .replace("ERASED", "WRONG_KEY")
                         .replace("OTHER_SUBJECT", "BAD_TOKEN"));
         assertThat(error.getMessage()).isNotBlank();

@@ -71,6 +71,9 @@ public final class SendMessageApplier {
     /** Sends {@code bodies}, which are some or all of the request's bodies, and returns the result of the first. */
     public RequestResult apply(String sender, SendMessage requested, List<ByteString> bodies) {
         SendMessage request = requested;
+        if (isMisdirectedJob(request)) {
+            return new RequestResult.Refused(Rejection.ORDER_WITHOUT_QUEUE);
+        }
         Route route = knownRoute(sender, request.getTo());
         if (route == null) {
             NameKind kind = state.nameKind(request.getTo());
@@ -198,6 +201,9 @@ public final class SendMessageApplier {
     /** Returns why the sender may not send to this name, or null if it may. */
     @Nullable Rejection refusal(String sender, SendMessage request, NameKind kind) {
         String to = request.getTo();
+        if (isMisdirectedJob(request)) {
+            return Rejection.ORDER_WITHOUT_QUEUE;
+        }
         return switch (kind) {
             case PEER -> Callers.directRefusal(state, request.getConfinedIssuersList(), sender, to);
             case GROUP, QUEUE -> {
@@ -210,6 +216,13 @@ public final class SendMessageApplier {
             case NAME_KIND_UNSPECIFIED, DELETED_GROUP -> Rejection.UNKNOWN_NAME;
             case UNRECOGNIZED -> throw new IllegalStateException("name " + to + " of unknown kind");
         };
+    }
+
+    private boolean isMisdirectedJob(SendMessage request) {
+        return !request.getOrderKey().isEmpty()
+                && state.entry().reached(Formats.VERSION_0_4)
+                && (state.nameKind(request.getTo()) != NameKind.QUEUE
+                        || request.getOrderKey().indexOf(0) >= 0);
     }
 
     private @Nullable Route knownRoute(String sender, String to) {

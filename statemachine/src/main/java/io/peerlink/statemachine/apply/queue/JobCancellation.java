@@ -23,6 +23,7 @@ public final class JobCancellation {
     private final OpenQueue queue;
     private final JobLifecycle lifecycle;
     private final SortedSet<String> workers = new TreeSet<>();
+    private long turnsFrom;
 
     public JobCancellation(EntryState state, OpenQueue queue) {
         this.state = state;
@@ -68,7 +69,7 @@ public final class JobCancellation {
         queue.putLease(attempt.getWorker(), attempt.getLeaseId(), lease);
     }
 
-    /** Cancels ready and delayed jobs up to a sequence, or up to the newest job if it is 0. */
+    /** Cancels ready, delayed and blocked jobs up to a sequence, or up to the newest job if it is 0. */
     Outcome purgeWaiting(long upTo) {
         long newest = state.messages().of(queue.name()).lastSequence();
         long last = upTo <= 0 ? newest : Math.min(upTo, newest);
@@ -90,7 +91,19 @@ public final class JobCancellation {
 
     /** Returns the next row that may hold waiting jobs up to this sequence, or null. */
     private @Nullable JobRange next(long last) {
-        JobRange row = queue.firstRetry();
+        // Blocked jobs go first, in whole rows. Cancelling their key's holder would split them off one by one.
+        JobRange row = queue.firstBlocked();
+        if (row != null && row.first() <= last) {
+            return row;
+        }
+        row = queue.record().getTurnJobs() == 0
+                ? null
+                : JobRange.findIndexed(state.transaction(), queue.name(), JobState.JOB_TURN, turnsFrom, last);
+        turnsFrom = row == null ? last : row.first();
+        if (row != null) {
+            return row;
+        }
+        row = queue.firstRetry();
         if (row == null || row.first() > last) {
             row = queue.record().getDelayedJobs() == 0
                     ? null

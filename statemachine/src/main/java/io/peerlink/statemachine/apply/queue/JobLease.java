@@ -2,7 +2,6 @@ package io.peerlink.statemachine.apply.queue;
 
 import io.peerlink.log.v1.QueueCommand;
 import io.peerlink.state.v1.AttemptResult;
-import io.peerlink.state.v1.JobState;
 import io.peerlink.state.v1.LastLeaseRecord;
 import io.peerlink.state.v1.LeaseRecord;
 import io.peerlink.state.v1.SequenceRange;
@@ -54,7 +53,7 @@ final class JobLease {
         int jobsMax = request.getJobsMax();
         LeaseRecord existing = queue.lease(worker, id);
         List<JobRange> jobs = existing == null
-                ? takeAvailable(Math.max(1, Math.min(jobsMax, JOBS_MAX)))
+                ? takeAvailable(Math.max(1, Math.min(jobsMax, JOBS_MAX)), request.getInstance())
                 : held(existing).stream()
                         .filter(row -> !row.run().getCancelRequested())
                         .toList();
@@ -100,19 +99,18 @@ final class JobLease {
                 worker, incarnation, LastLeaseRecord.newBuilder().setLeaseId(id).setSequence(last));
     }
 
-    private List<JobRange> takeAvailable(int jobsMax) {
+    private List<JobRange> takeAvailable(int jobsMax, String instance) {
         List<JobRange> taken = new ArrayList<>();
         long jobsLeft = jobsMax;
         long bytesLeft = BYTES_MAX;
         long rowsLeft = Math.max(ROWS_GUARANTEED, Math.min(JOBS_MAX, state.scanBudgetLeft()));
         for (; !queue.record().getPaused() && rowsLeft > 0 && jobsLeft > 0 && bytesLeft > 0; rowsLeft--) {
-            JobRange retry = queue.firstRetry();
-            JobRange row = retry == null ? queue.nextNew() : retry;
+            JobRange row = queue.nextAvailable();
             if (row == null) {
                 break;
             }
             state.chargeScan(1);
-            if ((retry == null && row.state() != JobState.JOB_NEW) || lifecycle.applyDue(row)) {
+            if (!row.isReady() || lifecycle.applyDue(row)) {
                 continue;
             }
             // A job that timed out may have crashed its worker. Lease it alone so that it cannot fail other jobs again.
@@ -122,7 +120,8 @@ final class JobLease {
             }
             long jobBytes = Math.max(1, row.run().getBytes() / row.run().getCount());
             long count = alone ? 1 : Math.min(jobsLeft, Math.max(1, bytesLeft / jobBytes));
-            JobRange leased = lifecycle.lease(queue.isolate(row, row.first(), row.first() + count - 1), worker, id);
+            JobRange leased =
+                    lifecycle.lease(queue.isolate(row, row.first(), row.first() + count - 1), worker, id, instance);
             taken.add(leased);
             jobsLeft -= alone ? jobsLeft : leased.run().getCount();
             bytesLeft -= leased.run().getBytes() + (leased.last() < row.last() ? bytesLeft : 0);

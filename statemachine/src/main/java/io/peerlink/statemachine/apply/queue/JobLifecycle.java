@@ -27,6 +27,7 @@ import java.util.OptionalLong;
  * LEASED -- reject, last attempt fails --&gt; DEAD -- retry --&gt; RETRY;  DEAD -- purge --&gt; FAILED
  * NEW, RETRY, DELAYED -- time to live ends --&gt; EXPIRED;  -- queue is deleted --&gt; FAILED
  * NEW, RETRY, DELAYED -- cancel --&gt; CANCELLED;  LEASED -- cancel, then any result but a confirmation --&gt; CANCELLED
+ * BLOCKED -- the order key is free --&gt; TURN -- lease --&gt; LEASED;  both end like NEW
  * </pre>
  */
 public final class JobLifecycle {
@@ -39,18 +40,25 @@ public final class JobLifecycle {
 
     private final EntryState state;
     private final OpenQueue queue;
+    private final OrderKeys keys;
 
     public JobLifecycle(EntryState state, OpenQueue queue) {
         this.state = state;
         this.queue = queue;
+        this.keys = new OrderKeys(state, queue);
     }
 
     public void add(long first, int count, long bytes, String sender, SendMessage request) {
         long ttlMs = OpenConversation.ttlMs(request);
+        JobRun.Builder run = JobRun.newBuilder();
+        if (!request.getOrderKey().isEmpty() && state.entry().reached(Formats.VERSION_0_4)) {
+            run.setState(JobState.JOB_BLOCKED)
+                    .setOrderKey(request.getOrderKey())
+                    .setPositionOffset(queue.record().getRejoined());
+        }
         JobRange jobs = new JobRange(
                 first,
-                JobRun.newBuilder()
-                        .setCount(count)
+                run.setCount(count)
                         .setBytes(bytes)
                         .setSender(sender)
                         .setNoReceipts(request.getNoReceipts())
@@ -60,10 +68,13 @@ public final class JobLifecycle {
                         .setExpiresAtMs(state.clockMs() + ttlMs)
                         .build());
         queue.add(jobs);
+        if (jobs.isOrdered()) {
+            keys.joined(jobs);
+        }
         checkAt(jobs.run().getExpiresAtMs(), jobs.interval());
     }
 
-    JobRange lease(JobRange row, String worker, long leaseId) {
+    JobRange lease(JobRange row, String worker, long leaseId, String instance) {
         JobRun.Builder run =
                 becomes(row, JobState.JOB_LEASED).setAttempts(row.run().getAttempts() + 1);
         if (run.getHistoryCount() == HISTORY_MAX) {
@@ -74,6 +85,7 @@ public final class JobLifecycle {
                 run.addHistory(AttemptRecord.newBuilder()
                         .setWorker(worker)
                         .setLeaseId(leaseId)
+                        .setInstance(state.entry().reached(Formats.VERSION_0_4) ? instance : "")
                         .setStartedAtMs(state.clockMs())));
     }
 
@@ -137,21 +149,29 @@ public final class JobLifecycle {
                     .getHistoryBuilder(run.getHistoryCount() - 1)
                     .setRetriedAtMs(state.clockMs());
         }
-        queue.update(row, run.clearAttempts().clearUncounted().clearReason().setExpiresAtMs(expiresAtMs));
+        run.clearAttempts().clearUncounted().clearReason().setExpiresAtMs(expiresAtMs);
+        if (row.isOrdered() && !keys.isHolder(row)) {
+            keys.rejoin(row, run);
+        } else {
+            queue.update(row, run);
+        }
         checkAt(expiresAtMs, row.interval());
     }
 
     /** Purges dead letters, preserving their failure time. The sender already has its receipt. */
     void purgeDead(JobRange row) {
-        queue.update(row, row.run().toBuilder().setState(JobState.JOB_FAILED));
+        queue.update(row, row.run().toBuilder().setState(JobState.JOB_FAILED).clearOrderKey());
+        keys.release(row);
     }
 
-    /** Applies any transition that is due because of elapsed time or the queue's deletion. Returns true if the row changed. */
+    /** Applies any transition that is due because of elapsed time or a change of the queue. Returns true if there was one. */
     boolean applyDue(JobRange row) {
         JobState now = row.state();
 
         if (now == JobState.JOB_DEAD && queue.record().getDeleted()) {
             purgeDead(row);
+        } else if (now == JobState.JOB_DEAD && !queue.record().getBlockOnDead() && keys.isHolder(row)) {
+            keys.release(row);
         } else if (row.isWaiting()
                 && (mustEnd(row) || (now == JobState.JOB_DELAYED && row.run().getAtMs() <= state.clockMs()))) {
             makeAvailable(row, row.run().toBuilder(), 0);
@@ -226,8 +246,14 @@ public final class JobLifecycle {
     }
 
     private void end(JobRange row, JobRun.Builder run, JobState last) {
+        if (last != JobState.JOB_DEAD) {
+            run.clearOrderKey();
+        }
         JobRange ended =
                 queue.update(row, run.clearCancelRequested().setState(last).setAtMs(state.clockMs()));
+        if (last != JobState.JOB_DEAD || !queue.record().getBlockOnDead()) {
+            keys.release(row);
+        }
         if (run.getNoReceipts()) {
             return;
         }

@@ -28,6 +28,9 @@ public final class QueueApplier {
     /** Far above the edge's limits, and low enough that no sum or backoff overflows. */
     private static final long DURATION_MS_MAX = 1L << 40;
 
+    /** In place of the peer of a task that visits only dead letters. */
+    private static final String DEAD_ONLY = "dead";
+
     private final EntryState state;
 
     public QueueApplier(EntryState state) {
@@ -47,6 +50,8 @@ public final class QueueApplier {
                                 .setMaxAttempts(Math.max(1, request.getMaxAttempts()))
                                 .setLeaseMs(Math.max(1, clampMs(request.getLeaseMs())))
                                 .setBackoffMs(clampMs(request.getBackoffMs()))
+                                .setBlockOnDead(request.getBlockOnDead()
+                                        && state.entry().reached(Formats.VERSION_0_4))
                                 .setPaused(request.getPaused() && state.entry().supports(Formats.APPLICATIONS))
                                 .build());
     }
@@ -144,6 +149,14 @@ public final class QueueApplier {
             setRetention(queue.name(), update.getRetentionMs());
         }
         QueueRecordOrBuilder now = queue.record();
+        if (update.hasBlockOnDead() && state.entry().reached(Formats.VERSION_0_4)) {
+            if (now.getBlockOnDead() && !update.getBlockOnDead()) {
+                state.taskQueue()
+                        .put(new ScheduledTask(
+                                ScheduledTask.Type.JOBS, state.clockMs(), queue.name(), 1, Long.MAX_VALUE, DEAD_ONLY));
+            }
+            queue.blockOnDead(update.getBlockOnDead());
+        }
         queue.configure(
                 update.hasMaxAttempts() ? Math.max(1, update.getMaxAttempts()) : now.getMaxAttempts(),
                 update.hasLeaseMs() ? Math.max(1, clampMs(update.getLeaseMs())) : now.getLeaseMs(),
@@ -222,7 +235,9 @@ public final class QueueApplier {
         JobLifecycle lifecycle = new JobLifecycle(state, queue);
         long next = Math.max(task.number(), state.messages().floor(task.name()));
         for (int rows = 0; queue.size() > 0; rows++) {
-            JobRange row = JobRange.find(state.transaction(), task.name(), next, task.upTo());
+            JobRange row = task.peer().equals(DEAD_ONLY)
+                    ? JobRange.findDead(state.transaction(), task.name(), next, task.upTo())
+                    : JobRange.find(state.transaction(), task.name(), next, task.upTo());
             if (row == null) {
                 return;
             }

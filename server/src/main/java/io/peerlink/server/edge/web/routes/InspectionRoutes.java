@@ -29,7 +29,7 @@ final class InspectionRoutes {
                         Route.of(
                                         "PATCH /v1/cluster/queues/{queue}",
                                         exchange -> QueueRoutes.update(exchange, Operations.UPDATE_ANY_QUEUE))
-                                .withFields("max_attempts", "lease", "backoff", "paused", "retention"),
+                                .withFields("max_attempts", "lease", "backoff", "paused", "retention", "on_dead"),
                         Route.of("GET /v1/cluster/queues/{queue}/dead", InspectionRoutes::deadJobs)
                                 .withQuery("after", "limit"),
                         Route.of(

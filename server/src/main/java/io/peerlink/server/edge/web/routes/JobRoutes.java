@@ -58,9 +58,10 @@ final class JobRoutes {
                     "scheduled jobs have no ids yet, so they have their own list", "GET the queue's /scheduled");
         }
         JobState state = switch (exchange.query()
-                .oneOf("state", "ready", "leased", "delayed", "waiting")
+                .oneOf("state", "ready", "leased", "delayed", "waiting", "blocked")
                 .orElse("ready")) {
             case "ready" -> JobState.JOB_READY;
+            case "blocked" -> JobState.JOB_BLOCKED;
             case "leased" -> JobState.JOB_LEASED;
             default -> JobState.JOB_DELAYED;
         };
@@ -83,7 +84,10 @@ final class JobRoutes {
         if (job.getMessage().getBodiesCount() == 0) {
             List.of("text", "body_base64").forEach(message::remove);
         }
-        return Json.merge(message, Json.object("bytes", job.getBodyBytes()), MessageJson.job(job.getStatus(), true));
+        return Json.merge(
+                message,
+                Json.object("bytes", job.getBodyBytes()),
+                MessageJson.job(job.getMessage().getConversation(), job.getStatus(), true));
     }
 
     private static CompletableFuture<Reply> purge(

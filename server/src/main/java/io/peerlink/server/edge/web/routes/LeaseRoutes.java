@@ -37,7 +37,7 @@ final class LeaseRoutes {
 
     static List<Route> all() {
         return List.of(
-                Route.of("POST /v1/queues/{queue}/leases", LeaseRoutes::lease).withQuery("wait", "max"),
+                Route.of("POST /v1/queues/{queue}/leases", LeaseRoutes::lease).withQuery("wait", "max", "instance"),
                 Route.of(LEASE + "confirm", exchange -> settle(exchange, JobAction.JOB_CONFIRM))
                         .withFields("jobs"),
                 Route.of(LEASE + "extend", LeaseRoutes::extend),
@@ -54,6 +54,7 @@ final class LeaseRoutes {
         LeaseJobsRequest.Builder request = LeaseJobsRequest.newBuilder()
                 .setQueue(exchange.path("queue"))
                 .setLeaseId(newLeaseId(exchange))
+                .setInstance(exchange.query().text("instance").orElse(""))
                 .setJobsMax((int) Math.min(exchange.query().number("max").orElse(1L), JOBS_MAX));
         return exchange.callIdempotent(
                         Operations.LEASE_JOBS,

@@ -79,6 +79,8 @@ final class MessageJson {
                 headers.isEmpty() ? Optional.empty() : Optional.of(headers),
                 "in_reply_to",
                 Json.ifNotEmpty(run.getInReplyTo()),
+                "order_key",
+                Json.ifNotEmpty(run.getOrderKey()),
                 "content_type",
                 contentType(run.getContentType()),
                 "text",
@@ -201,7 +203,9 @@ final class MessageJson {
                 "log_index",
                 status.getLogIndex(),
                 "job",
-                status.hasJob() ? Optional.of(job(status.getJob(), cancellations)) : Optional.empty(),
+                status.hasJob()
+                        ? Optional.of(job(status.getConversation(), status.getJob(), cancellations))
+                        : Optional.empty(),
                 "recipients",
                 Json.array(status.getRecipientsList(), recipient -> recipient(recipient, cancellations)),
                 "retracted",
@@ -227,7 +231,7 @@ final class MessageJson {
                 : status;
     }
 
-    static JsonObject job(JobStatus job, boolean cancellations) {
+    static JsonObject job(String queue, JobStatus job, boolean cancellations) {
         return Json.object(
                 "state",
                 cancellations && job.getCancelled()
@@ -237,6 +241,8 @@ final class MessageJson {
                 Json.ifTrue(job.getCancelled()),
                 "cancel_requested",
                 Json.ifTrue(job.getCancelRequested()),
+                "blocked_by",
+                Json.ifNotEmpty(job.getBlockedBy() == 0 ? "" : id(queue, job.getBlockedBy())),
                 "attempts",
                 job.getAttempts(),
                 "earlier_attempts",
@@ -251,6 +257,8 @@ final class MessageJson {
         return Json.object(
                 "worker",
                 attempt.getWorker(),
+                "instance",
+                Json.ifNotEmpty(attempt.getInstance()),
                 "started_at",
                 Json.time(attempt.getStartedAtMs()),
                 "ended_at",

@@ -37,7 +37,7 @@ final class MessageRoutes {
     static List<Route> all() {
         return List.of(
                 Route.of("POST /v1/conversations/{name}/messages", MessageRoutes::send)
-                        .withQuery("ttl", "in_reply_to", "receipts", "wait", "timeout", "delay", "at")
+                        .withQuery("ttl", "in_reply_to", "receipts", "wait", "timeout", "delay", "at", "order_key")
                         .withRawBody(),
                 Route.of("GET /v1/conversations/{name}/messages/{n}/status", MessageRoutes::status)
                         .withQuery("after", "limit", "cancellations"),

@@ -16,11 +16,13 @@ import io.peerlink.server.edge.api.Operation;
 import io.peerlink.server.edge.api.Operations;
 import io.peerlink.server.edge.web.http.Exchange;
 import io.peerlink.server.edge.web.http.JsonFields;
+import io.peerlink.server.edge.web.http.Parameters;
 import io.peerlink.server.edge.web.http.Problem;
 import io.peerlink.server.edge.web.http.Reply;
 import io.peerlink.server.edge.web.http.Route;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
@@ -33,9 +35,17 @@ final class QueueRoutes {
                 Route.of("GET /v1/queues", exchange -> list(exchange, Operations.LIST_QUEUES))
                         .withQuery("after", "limit"),
                 Route.of("POST /v1/queues", QueueRoutes::create)
-                        .withFields("name", "private", "max_attempts", "lease", "backoff", "paused", "retention"),
+                        .withFields(
+                                "name",
+                                "private",
+                                "max_attempts",
+                                "lease",
+                                "backoff",
+                                "paused",
+                                "retention",
+                                "on_dead"),
                 Route.of("PATCH /v1/queues/{queue}", exchange -> update(exchange, Operations.UPDATE_QUEUE))
-                        .withFields("max_attempts", "lease", "backoff", "paused", "retention"),
+                        .withFields("max_attempts", "lease", "backoff", "paused", "retention", "on_dead"),
                 Route.of("GET /v1/queues/{queue}", QueueRoutes::get),
                 Route.of("GET /v1/queues/{queue}/dead", QueueRoutes::deadLetters)
                         .withQuery("after", "limit"),
@@ -64,6 +74,7 @@ final class QueueRoutes {
                 .setPrivate(fields.flag("private"))
                 .setPaused(fields.flag("paused"))
                 .getSettingsBuilder()
+                .setBlockOnDead(blockOnDead(fields).orElse(false))
                 .setRetentionMs(GroupRoutes.retentionMs(fields).orElse(0L))
                 .setMaxAttempts(fields.count("max_attempts").orElse(0))
                 .setLeaseMs(fields.duration("lease").map(SendRequest::ttlMs).orElse(0L))
@@ -80,6 +91,7 @@ final class QueueRoutes {
         fields.duration("lease").map(Duration::toMillis).ifPresent(request::setLeaseMs);
         fields.duration("backoff").map(Duration::toMillis).ifPresent(request::setBackoffMs);
         fields.optionalFlag("paused").ifPresent(request::setPaused);
+        blockOnDead(fields).ifPresent(request::setBlockOnDead);
         GroupRoutes.retentionMs(fields).ifPresent(request::setRetentionMs);
         return exchange.callIdempotent(operation, request::build).thenApply(info -> Reply.ok(queue(info)));
     }
@@ -113,6 +125,8 @@ final class QueueRoutes {
                 info.getSettings().getLeaseMs(),
                 "backoff_ms",
                 info.getSettings().getBackoffMs(),
+                "on_dead",
+                info.getSettings().getBlockOnDead() ? "block" : "continue",
                 "retention_ms",
                 info.getSettings().getRetentionMs(),
                 "members",
@@ -121,6 +135,8 @@ final class QueueRoutes {
                 info.getWorkers(),
                 "ready",
                 info.getReady(),
+                "blocked",
+                info.getBlocked(),
                 "delayed",
                 info.getDelayed(),
                 "scheduled",
@@ -206,5 +222,11 @@ final class QueueRoutes {
 
     private static Reply changed(long count, boolean more) {
         return Reply.ok(Json.object("count", count, "more", more));
+    }
+
+    private static Optional<Boolean> blockOnDead(JsonFields fields) {
+        return fields.optionalText("on_dead")
+                .map(text -> Parameters.parseChoice("on_dead", text, List.of("continue", "block"))
+                        .equals("block"));
     }
 }

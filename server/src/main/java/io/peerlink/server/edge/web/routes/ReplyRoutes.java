@@ -27,7 +27,7 @@ final class ReplyRoutes {
     static List<Route> all() {
         return List.of(
                 Route.of("POST /v1/conversations/{name}/requests", ReplyRoutes::request)
-                        .withQuery("timeout", "ack")
+                        .withQuery("timeout", "ack", "order_key")
                         .withRawBody(),
                 Route.of("GET /v1/conversations/{name}/messages/{n}/reply", ReplyRoutes::poll)
                         .withQuery("wait"),

@@ -41,7 +41,11 @@ final class SendRequest {
                 .setInReplyTo(query.text("in_reply_to").orElse(""))
                 .setNoReceipts(
                         query.oneOf("receipts", "all", "none").orElse("all").equals("none"))
+                .setOrderKey(query.text("order_key").orElse(""))
                 .addAllHeaders(headers(exchange.request().headers()));
+        if (query.text("order_key").filter(String::isEmpty).isPresent()) {
+            throw Problem.badRequest("order_key is empty", "give it a value, or omit it");
+        }
         Optional<Duration> delay = query.duration("delay");
         Optional<Long> at = query.time("at");
         if (delay.isPresent() && at.isPresent()) {
