@@ -18,7 +18,9 @@
   <modules>
     <module>statemachine</module>
     <module>client</module>
+    <module>client/shaded</module>
     <module>server</module>
+    <module>server/testkit</module>
     <module>cli</module>
     <module>bin</module>
     <module>tests-integration</module>
@@ -48,7 +50,8 @@
     <!-- The executable of newer generators does not resolve from Central; generated code is compatible. -->
     <grpc.generator.version>1.83.1</grpc.generator.version>
     <protobuf.version>4.36.2</protobuf.version>
-    <protoc.version>4.36.1</protoc.version>
+    <!-- Generated code refuses an older runtime, and an application's BOM chooses the runtime. Keep this at or below Tink's generator. -->
+    <protoc.version>4.33.5</protoc.version>
     <picocli.version>4.7.7</picocli.version>
     <jline.version>4.5.0</jline.version>
     <config.version>1.4.10</config.version>

@@ -78,13 +78,13 @@
               <delete dir="${project.build.directory}/pages"/>
               <copy todir="${project.build.directory}/pages">
                 <fileset dir="${project.basedir}/.."
-                  includes="README.md,CHANGELOG.md,SECURITY.md,docs/**,ops/**,client/js/src/*,client/js/example/*,client/js/LICENSE,client/js/README.md,client/js/*.json,client/python/*,client/python/src/peerlink/*"/>
+                  includes="README.md,CHANGELOG.md,SECURITY.md,docs/**,ops/**,client/js/src/*,client/js/example/*,client/spring-example/pom.xml,client/spring-example/src/**,client/js/LICENSE,client/js/README.md,client/js/*.json,client/python/*,client/python/src/peerlink/*"/>
               </copy>
               <replaceregexp flags="g" encoding="UTF-8" match="(\]\((\.\./)*)client/src/main/proto" replace="\1proto">
                 <fileset dir="${project.build.directory}/pages" includes="**/*.md"/>
               </replaceregexp>
               <replaceregexp flags="g" encoding="UTF-8" replace="\1"
-                match="\[([^\]]*)\]\((\.\./)*(cli/|client/(?!js/|python/)|server/|statemachine/|tests-integration/|CONTRIBUTING)[^)]*\)">
+                match="\[([^\]]*)\]\((\.\./)*(cli/|client/(?!js/|python/|spring-example/)|server/|statemachine/|tests-integration/|CONTRIBUTING)[^)]*\)">
                 <fileset dir="${project.build.directory}/pages" includes="**/*.md"/>
               </replaceregexp>
             </target></configuration>
@@ -103,4 +103,53 @@
       </plugin>
     </plugins>
   </build>
+  <profiles>
+    <profile>
+      <!-- The Maven repository in the release archive. The first-use build omits it and its two extra modules. -->
+      <id>repository</id>
+      <activation>
+        <property>
+          <name>!release.skip</name>
+        </property>
+      </activation>
+      <dependencies>
+        <!-- These only order the build. -->
+        <dependency>
+          <groupId>io.peerlink</groupId>
+          <artifactId>peerlink-client-shaded</artifactId>
+          <version>${project.version}</version>
+          <type>pom</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.peerlink</groupId>
+          <artifactId>peerlink-testkit</artifactId>
+          <version>${project.version}</version>
+          <type>pom</type>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-antrun-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>repository</id>
+                <phase>prepare-package</phase>
+                <goals>
+                  <goal>run</goal>
+                </goals>
+                <configuration>
+                  <target>
+                    <ant antfile="${project.basedir}/repository.xml"/>
+                  </target>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

@@ -21,4 +21,14 @@ final class PatternsTest {
                 .contains("```java\n" + example.stripIndent().stripTrailing() + "\n```");
         assertThat(source.lines()).hasSizeLessThan(60);
     }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"ShopApplication", "Payments", "NightlyClose"})
+    void theServicesPageShowsTheSpringExample(String name) throws IOException {
+        String source = Files.readString(
+                Checkout.root().resolve("client/spring-example/src/main/java/com/example/shop/" + name + ".java"));
+
+        assertThat(Files.readString(Checkout.root().resolve("docs/services.md")))
+                .contains(source.split("// \\[example]\n", 3)[1].stripIndent().stripTrailing());
+    }
 }
