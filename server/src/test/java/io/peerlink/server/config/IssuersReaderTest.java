@@ -44,7 +44,7 @@ final class IssuersReaderTest {
         refused(BASE + JWKS + ", algorithms = []", "algorithms must not be empty");
         refused(BASE + JWKS + ", algorithms = [none]", "must be one of");
         refused(BASE + JWKS + ", algorithms = [RS256, HS256]", "HS256 needs secret-file");
-        refused(BASE + JWKS + ", scopes = [admin]", "must be send, receive or manage");
+        refused(BASE + JWKS + ", scopes = [admin]", "must be send, receive, self or manage");
         refused(BASE + JWKS + ", secret = hunter2", "unknown key secret");
         refused(BASE + JWKS + ", secret-file = s", "exactly one of");
         refused(BASE + JWKS + " }, { " + BASE + JWKS + ", name = other", "the same name or iss");
