@@ -94,7 +94,12 @@ final class JavaApi {
         // getMethods() resolves overriding, and includes abstract methods inherited from other libraries.
         for (Method method : type.getMethods()) {
             boolean generated = method.isBridge() && !isInheritedFromHiddenClass(method);
-            if (!generated && (isOwn(method.getDeclaringClass(), type) || Modifier.isAbstract(method.getModifiers()))) {
+            // Some versions of protoc override this method, and others inherit it. Callers link in both cases.
+            boolean mayBeOwn = method.getName().equals("getDescriptorForType");
+            if (!generated
+                    && (isOwn(method.getDeclaringClass(), type)
+                            || mayBeOwn
+                            || Modifier.isAbstract(method.getModifiers()))) {
                 members.add(signature(method, extensible));
             }
         }
