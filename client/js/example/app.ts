@@ -21,7 +21,7 @@ const url = setting("PEERLINK_URLS", "http://localhost:7421").split(",");
 const webhookPort = Number(setting("WEBHOOK_PORT", "9000"));
 const jwtSecret = Buffer.from(readFileSync(setting("JWT_SECRET_FILE"), "utf8").trimEnd());
 
-const shop = await connect({ url, token: setting("PEERLINK_TOKEN") });
+const shop = await connect({ url, exactStates: true, token: setting("PEERLINK_TOKEN") });
 const backEnd = shop.http.backEnd("shop");
 const users = new Map<string, User>();
 const events = new EventEmitter();
@@ -100,7 +100,7 @@ async function onPost(verifier: Webhook, request: IncomingMessage): Promise<numb
 
 /** What a user's browser or app does. The client asks for a new JWT when the last one expires. */
 async function logIn(user: User): Promise<PeerLinkClient> {
-  const client = await connect({ url, token: () => issueJwt(user) });
+  const client = await connect({ url, exactStates: true, token: () => issueJwt(user) });
   client.subscribe((message) => console.log(`${user.displayName} receives: ${message.text}`));
   return client;
 }

@@ -158,7 +158,7 @@ export class PeerLinkClient {
   }
 
   /**
-   * Sends a request, and resolves with its first reply. It rejects with TIMEOUT, FAILED or, with `reportCancellations`, CANCELLED.
+   * Sends a request, and resolves with its first reply. It rejects with TIMEOUT, FAILED or, with `exactStates`, CANCELLED.
    * `error.outcome` has the request's state.
    * @param {string} to
    * @param {string | Uint8Array} content
@@ -257,7 +257,7 @@ export class PeerLinkClient {
 
   /**
    * Waits for a message that this peer sent. The promises resolve with the recipient or the job's worker, and reject with the code LEFT,
-   * EXPIRED, FAILED or, with `reportCancellations`, CANCELLED. Only a group message needs `peer`.
+   * EXPIRED, FAILED or, with `exactStates`, CANCELLED. Only a group message needs `peer`.
    * @param {string} id
    * @returns {Record<"delivered" | "read", (peer?: string, options?: {timeoutMs?: number}) => Promise<string>>}
    */

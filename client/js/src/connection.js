@@ -262,7 +262,7 @@ export class Connection {
       error.retryable = true;
       this.reconnect(error);
       if (!routine) this.#listener.warning(error);
-    } else if (this.supportsFormat15 && error.message.includes("Cannot find field: changes")) {
+    } else if (this.supportsFormat15 && /Cannot find field: (changes|order_key)/.test(error.message)) {
       // A relay of release 0.3.0 passes on the leader's supported format, and reveals itself only by this refusal.
       this.reconnect();
       this.#olderRelay = true;

@@ -1,10 +1,13 @@
 import { BackEnd } from "./back-end.js";
+import { Blocks } from "./blocks.js";
 import { labelledUtf8 } from "./charset.js";
 import { Credentials } from "./credentials.js";
 import { outcomeUnknown, PeerLinkError, unavailable } from "./errors.js";
+import { createOrJoin, ManagedGroup } from "./membership.js";
 import { parseId, withCancellation } from "./messages.js";
 import { checkedSegment, limitsOf, reportUnknownOptions, retentionOf, urlsOf } from "./options.js";
 import { ForeignResponse, resultOf } from "./responses.js";
+import { Tokens } from "./tokens.js";
 import { reportUnknown } from "./unknown-options.js";
 import { Webhook } from "./webhooks.js";
 
@@ -65,14 +68,24 @@ export class HttpApi {
     this.#credentials = credentials ?? new Credentials(options.token, limitsOf(options));
     this.#fetch = (options.fetch ?? globalThis.fetch).bind(globalThis);
     this.#timeoutMs = limitsOf(options).requestTimeoutMs;
-    /** Whether a cancellation has the state CANCELLED instead of EXPIRED. It starts as the option of the same name. */
-    this.reportCancellations = options.reportCancellations ?? false;
+    /** Whether a cancellation has the state CANCELLED instead of EXPIRED. The option `exactStates` sets it. */
+    this.reportCancellations = Boolean(options.exactStates || options.reportCancellations);
     /**
      * This peer's own webhook.
      * @readonly
      * @type {Webhook}
      */
     this.webhook = new Webhook(this, "/v1/me/webhook");
+    /**
+     * @readonly
+     * @type {Tokens}
+     */
+    this.tokens = new Tokens(this);
+    /**
+     * @readonly
+     * @type {Blocks}
+     */
+    this.blocks = new Blocks(this);
   }
 
   /**
@@ -279,6 +292,33 @@ export class HttpApi {
    */
   createGroup(name, options) {
     return this.request("POST", "/v1/groups", { json: { name, ...groupJson({ ...options }) } });
+  }
+
+  /**
+   * Creates the group, or joins it if it exists. An existing group keeps its settings.
+   * @param {string} name
+   * @param {GroupSettings} [options]
+   * @returns {Promise<void>}
+   */
+  ensureGroup(name, options) {
+    return createOrJoin(() => this.createGroup(name, options), () => this.joinGroup(name));
+  }
+
+  /**
+   * @param {string} name a group or a queue
+   * @returns {ManagedGroup}
+   */
+  manage(name) {
+    return new ManagedGroup(this, name);
+  }
+
+  /**
+   * Lists this peer's invitations. `joinGroup` accepts one, and `leaveGroup` declines it.
+   * @param {Page} [page]
+   * @returns {Promise<{invitations: import("./results.js").Invitation[], more: boolean}>}
+   */
+  invitations(page) {
+    return this.request("GET", "/v1/invitations", { query: page });
   }
 
   /**

@@ -61,3 +61,8 @@ export { HttpApi } from "./http.js";
 /** @typedef {import("./timeline/timeline.js").TimelineItem} TimelineItem */
 /** @typedef {import("./timeline/window.js").TimelineMessage} TimelineMessage */
 /** @typedef {import("./timeline/pending.js").PendingMessage} PendingMessage */
+/** @typedef {import("./membership.js").ManagedGroup} ManagedGroup */
+/** @typedef {import("./blocks.js").Blocks} Blocks */
+/** @typedef {import("./tokens.js").Tokens} Tokens */
+/** @typedef {import("./results.js").Invitation} Invitation */
+/** @typedef {import("./results.js").TokenInfo} TokenInfo */

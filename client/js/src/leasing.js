@@ -12,10 +12,10 @@ const HEAD = /^\{"lease":"(\w+)","lease_ms":(\d+),/;
  * @param {import("./http.js").HttpApi} http
  * @param {string} path the path of the queue's leases
  * @param {{headers: Record<string, string>, max: number, waitMs: number, graceMs: number, signal: AbortSignal,
- *     onExtended: (extension: Extension) => void}} options
+ *     instance?: string, onExtended: (extension: Extension) => void}} options
  * @returns {Promise<Lease>}
  */
-export function awaitLease(http, path, { headers, max, waitMs, graceMs, signal, onExtended }) {
+export function awaitLease(http, path, { headers, max, waitMs, graceMs, signal, instance, onExtended }) {
   /** @type {{id: string, intervalMs: number, extendedAt: number} | undefined} */
   let arriving;
   const onProgress = (/** @type {string} */ text) => {
@@ -27,6 +27,6 @@ export function awaitLease(http, path, { headers, max, waitMs, graceMs, signal, 
     http.request("POST", `${path}/${arriving.id}/extend`, { timeoutMs: graceMs, signal }).then(onExtended, () => {});
   };
   const request = (/** @type {number} */ ms) =>
-    http.request("POST", path, { headers, query: { max, wait: `${ms}ms` }, timeoutMs: ms + graceMs, signal, onProgress });
+    http.request("POST", path, { headers, query: { max, instance, wait: `${ms}ms` }, timeoutMs: ms + graceMs, signal, onProgress });
   return longPoll(request, { waitMs, signal, isFinal: ({ jobs }) => jobs.length > 0 });
 }

@@ -1,7 +1,7 @@
 // Converts between the public types and the JSON form of session.proto.
 import { decodeText, labelledUtf8 } from "./charset.js";
 import { PeerLinkError } from "./errors.js";
-import { positive } from "./options.js";
+import { isPrintable, positive } from "./options.js";
 import { reportUnknown } from "./unknown-options.js";
 
 /** @import { AcceptedSends, Attached, Messages, WireReceipt } from "./wire.js" */
@@ -14,6 +14,7 @@ import { reportUnknown } from "./unknown-options.js";
  * @property {number} [ttlMs] how long the message waits for its recipients
  * @property {boolean} [receipts] false produces no receipts; `track` still works
  * @property {string} [idempotencyKey] for 24 hours, a repeat to the same recipient with the same key gets the first result and sends nothing
+ * @property {string} [orderKey] the jobs of a queue that share a key run one at a time, in order; 1 to 128 bytes
  */
 
 /** @typedef {{id: string, conversation: string, sequence: number, sentAt: Date, recipients: number}} Sent */
@@ -62,6 +63,7 @@ import { reportUnknown } from "./unknown-options.js";
 
 // Far above what a router accepts. It only keeps a request from exceeding the frame limit, which would end the session.
 const METADATA_CHARACTERS_MAX = 16_384;
+const ORDER_KEY_BYTES_MAX = 128;
 const encoder = new TextEncoder();
 
 /** @param {string | number | undefined} value */
@@ -81,13 +83,16 @@ export function parseId(id) {
  * @param {string | Uint8Array} content
  * @param {SendOptions} options
  */
-export function sendRequest(to, content, { contentType, headers = {}, inReplyTo, ttlMs, receipts = true, idempotencyKey, ...unknown }) {
+export function sendRequest(to, content, { contentType, headers = {}, inReplyTo, ttlMs, receipts = true, idempotencyKey, orderKey, ...unknown }) {
   reportUnknown("send", unknown);
   const isText = typeof content === "string";
   if (!isText && !(content instanceof Uint8Array)) throw new TypeError("the content must be a string or a Uint8Array");
   const key = String(idempotencyKey ?? "");
   if (![to, contentType ?? "", inReplyTo ?? "", key, ...Object.entries(headers).flat()].every(isWellFormed)) {
     throw new TypeError("the recipient, contentType, inReplyTo, idempotencyKey and headers must be strings without unpaired surrogates");
+  }
+  if (orderKey !== undefined && !(isPrintable(orderKey) && orderKey && encoder.encode(orderKey).length <= ORDER_KEY_BYTES_MAX)) {
+    throw new RangeError(`orderKey must be a string of 1 to ${ORDER_KEY_BYTES_MAX} bytes without control characters`);
   }
   const metadata = {
     to,
@@ -97,6 +102,7 @@ export function sendRequest(to, content, { contentType, headers = {}, inReplyTo,
     in_reply_to: inReplyTo,
     no_receipts: !receipts,
     idempotency_key: key || undefined,
+    order_key: orderKey,
   };
   const metadataLength = JSON.stringify(metadata).length;
   if (metadataLength > METADATA_CHARACTERS_MAX) throw new RangeError("the recipient, the headers or another option is too long");

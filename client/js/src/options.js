@@ -11,8 +11,9 @@ import { reportUnknown } from "./unknown-options.js";
  * @property {typeof fetch} [fetch] replaces `globalThis.fetch`
  * @property {(error: PeerLinkError) => void} [onError] gets the errors that belong to no call; the default is `console.error`
  * @property {(state: State) => void} [onState]
- * @property {boolean} [reportCancellations] reports cancellations as CANCELLED instead of EXPIRED; the first call of `cancel`, `retract`,
- *     `schedule` or `onNotice` also enables it
+ * @property {boolean} [exactStates] reports every state as it is, and new programs should set it. Otherwise a cancellation appears as
+ *     EXPIRED until the first call of `cancel`, `retract`, `schedule` or `onNotice`
+ * @property {boolean} [reportCancellations] has the same effect as `exactStates`
  * @property {number} [connectTimeoutMs] how long `connect` keeps trying
  * @property {number} [attachTimeoutMs] how long one router may take to accept a session
  * @property {number} [requestTimeoutMs] how long a send or an HTTP request may go without progress
@@ -36,7 +37,7 @@ const DEFAULTS = {
   maxOutboxBytes: 32 << 20,
 };
 
-const KNOWN = ["url", "token", "WebSocket", "fetch", "onError", "onState", "reportCancellations", ...Object.keys(DEFAULTS)];
+const KNOWN = ["url", "token", "WebSocket", "fetch", "onError", "onState", "exactStates", "reportCancellations", ...Object.keys(DEFAULTS)];
 
 /** @typedef {typeof DEFAULTS} Limits */
 
@@ -65,6 +66,14 @@ export function limitsOf(options) {
 export function positive(name, value, max = 2 ** 31 - 1) {
   if (!Number.isInteger(value) || value < 1 || value > max) throw new RangeError(`${name} must be an integer from 1 to ${max}`);
   return value;
+}
+
+/**
+ * Whether a value is a string without control characters and unpaired surrogates.
+ * @param {unknown} value
+ */
+export function isPrintable(value) {
+  return typeof value === "string" && !/[\p{Control}\p{Surrogate}]/u.test(value);
 }
 
 /** @param {number | "default" | undefined} ms */

@@ -145,12 +145,14 @@ export class Outbox {
   #writeFrame(end) {
     const first = this.#nextToWrite;
     const requests = [];
+    const { supportsFormat14, supportsFormat15 } = this.#connection;
     for (let bytes = 0; this.#nextToWrite < end && requests.length < FRAME_REQUESTS_MAX; this.#nextToWrite++) {
       const entry = /** @type {Entry} */ (this.#unsettled.get(this.#nextToWrite));
       bytes += entry.bytes;
       if (requests.length > 0 && bytes > FRAME_BYTES_MAX) break;
-      if (entry.request.send?.schedule) this.#requireSupport(entry, "schedules");
-      if (entry.request.send?.idempotency_key) this.#requireSupport(entry, "idempotencyKey");
+      if (entry.request.send?.schedule && !supportsFormat14) this.#withhold(entry, "schedules");
+      if (entry.request.send?.idempotency_key && !supportsFormat14) this.#withhold(entry, "idempotencyKey");
+      if (entry.request.send?.order_key && !supportsFormat15) this.#withhold(entry, "orderKey");
       requests.push(entry.request);
     }
     this.#connection.send({ requests: { first_sequence: String(first), lowest_unsettled: String(this.settled + 1), requests } });
@@ -162,8 +164,7 @@ export class Outbox {
    * @param {Entry} entry
    * @param {string} feature
    */
-  #requireSupport(entry, feature) {
-    if (this.#connection.supportsFormat14) return;
+  #withhold(entry, feature) {
     entry.request = { send: { to: "" } };
     entry.reject(new PeerLinkError("UPGRADE_PENDING", `the router does not support ${feature}`, { hint: "upgrade all routers", retryable: true }));
   }

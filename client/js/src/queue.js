@@ -1,4 +1,5 @@
 import { requireHandler } from "./handlers.js";
+import { createOrJoin } from "./membership.js";
 import { retentionOf } from "./options.js";
 import { reportUnknown } from "./unknown-options.js";
 import { Worker } from "./worker.js";
@@ -6,7 +7,11 @@ import { Worker } from "./worker.js";
 /** @import { DeadLetter, ListedJob, QueueInfo } from "./results.js" */
 /** @import { JobHandler, WorkerHost, WorkOptions } from "./worker.js" */
 
-/** @typedef {{maxAttempts?: number, leaseMs?: number, backoffMs?: number, paused?: boolean, retentionMs?: number | "default"}} QueueSettings */
+/**
+ * With `onDead: "block"`, a dead letter holds its order key until it is retried or purged.
+ * @typedef {{maxAttempts?: number, leaseMs?: number, backoffMs?: number, paused?: boolean, retentionMs?: number | "default",
+ *     onDead?: "continue" | "block"}} QueueSettings
+ */
 
 /** A work queue. Get it from `client.queue(name)`, and add jobs with `client.send(name, …)`. */
 export class Queue {
@@ -28,6 +33,14 @@ export class Queue {
   async create({ private: isPrivate, ...settings } = {}) {
     const json = { name: this.name, private: isPrivate, ...toJson("create", settings) };
     await this.#host.http.request("POST", "/v1/queues", { json });
+  }
+
+  /**
+   * Creates the queue, or joins it if it exists, so every replica can call this at startup. An existing queue keeps its settings.
+   * @param {QueueSettings & {private?: boolean}} [settings]
+   */
+  ensure(settings) {
+    return createOrJoin(() => this.create(settings), () => this.join());
   }
 
   /**
@@ -59,7 +72,7 @@ export class Queue {
   }
 
   /**
-   * Returns the settings, and the numbers of ready, delayed, leased and dead jobs.
+   * Returns the settings, and the numbers of ready, blocked, delayed, leased and dead jobs.
    * @returns {Promise<QueueInfo>}
    */
   info() {
@@ -68,7 +81,7 @@ export class Queue {
 
   /**
    * Lists the unfinished jobs in one state, oldest first. A page before the last can be short or empty.
-   * @param {import("./http.js").Page & {state?: "ready" | "delayed" | "leased"}} [query] `after` is the previous page's `cursor`
+   * @param {import("./http.js").Page & {state?: "ready" | "blocked" | "delayed" | "leased"}} [query] `after` is the previous page's `cursor`
    * @returns {Promise<{jobs: ListedJob[], more: boolean, cursor?: string}>}
    */
   jobs(query) {
@@ -85,7 +98,7 @@ export class Queue {
   }
 
   /**
-   * Cancels the ready, delayed and scheduled jobs.
+   * Cancels the ready, blocked, delayed and scheduled jobs.
    * @returns {Promise<{count: number}>}
    */
   purge() {
@@ -136,8 +149,8 @@ export class Queue {
  * @param {string} owner the calling method's name
  * @param {QueueSettings} settings
  */
-function toJson(owner, { maxAttempts, leaseMs, backoffMs, paused, retentionMs, ...unknown }) {
+function toJson(owner, { maxAttempts, leaseMs, backoffMs, paused, retentionMs, onDead, ...unknown }) {
   reportUnknown(owner, unknown);
   const [lease, backoff] = [leaseMs, backoffMs].map((ms) => (ms === undefined ? undefined : `${ms}ms`));
-  return { max_attempts: maxAttempts, lease, backoff, paused, retention: retentionOf(retentionMs) };
+  return { max_attempts: maxAttempts, lease, backoff, paused, retention: retentionOf(retentionMs), on_dead: onDead };
 }

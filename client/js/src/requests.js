@@ -12,7 +12,7 @@ import { reportUnknown } from "./unknown-options.js";
  *     reply?: import("./results.js").StoredMessage, cursor?: string}} ReplyPoll
  */
 
-/** @typedef {{timeoutMs?: number, contentType?: string, headers?: Record<string, string>, idempotencyKey?: string}} RequestOptions */
+/** @typedef {{timeoutMs?: number} & Pick<SendOptions, "contentType" | "headers" | "idempotencyKey" | "orderKey">} RequestOptions */
 
 /**
  * @typedef {object} Host
@@ -47,7 +47,7 @@ export class Requests {
    * @param {string | Uint8Array} content
    * @param {RequestOptions} options
    */
-  async request(to, content, { timeoutMs = 30_000, contentType, headers, idempotencyKey, ...unknown }) {
+  async request(to, content, { timeoutMs = 30_000, contentType, headers, idempotencyKey, orderKey, ...unknown }) {
     reportUnknown("request", unknown);
     const deadline = performance.now() + positive("timeoutMs", timeoutMs);
     const wait = new AbortController();
@@ -56,7 +56,7 @@ export class Requests {
     let response;
     try {
       const ttlMs = Math.max(timeoutMs, TTL_MIN_MS);
-      const sending = this.#send(to, content, { contentType, headers, idempotencyKey, ttlMs, receipts: false });
+      const sending = this.#send(to, content, { contentType, headers, idempotencyKey, orderKey, ttlMs, receipts: false });
       const sent = await Promise.race([sending, abortion(wait.signal)]);
       response = sent && (await this.#poll(sent, deadline, wait.signal));
       if (!response?.reply) throw unanswered(sent?.id, response, wait.signal.reason);

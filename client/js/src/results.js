@@ -1,5 +1,5 @@
 // The JSON that the HTTP API returns. Times are ISO 8601 strings. Routers before release 0.4.0 omit titles, display names in lists,
-// mutes, revisions and retentions.
+// mutes, revisions, retentions and the fields of ordered jobs.
 
 /** @typedef {"send" | "receive" | "manage" | "self"} Scope */
 /** @typedef {"reader" | "member" | "admin" | "owner"} Role */
@@ -16,6 +16,7 @@
  * @property {string} expires_at
  * @property {Record<string, string>} [headers]
  * @property {string} [in_reply_to]
+ * @property {string} [order_key]
  * @property {string} content_type
  * @property {string} [text] present if the body is text
  * @property {string} [body_base64] present unless the body is exactly `text` in UTF-8
@@ -48,7 +49,7 @@
  */
 
 /**
- * @typedef {{worker: string, started_at: string, ended_at: string | null, retried_at?: string | null,
+ * @typedef {{worker: string, instance?: string, started_at: string, ended_at: string | null, retried_at?: string | null,
  *     result: "IN_PROGRESS" | "CONFIRMED" | "RELEASED" | "REJECTED" | "TIMED_OUT", reason?: string}} JobAttempt
  */
 
@@ -57,6 +58,7 @@
  * @property {"READY" | "DELAYED" | "LEASED" | "CONFIRMED" | "DEAD" | "FAILED" | "EXPIRED" | "CANCELLED"} state
  * @property {boolean} [cancelled] true for a cancellation, even if `state` reports it as EXPIRED
  * @property {boolean} [cancel_requested] the job is leased, and ends as CANCELLED unless its worker confirms it
+ * @property {string} [blocked_by] with READY, the id of the job that holds the order key
  * @property {number} attempts
  * @property {number} [earlier_attempts]
  * @property {string | null} until the end of the lease or of the delay
@@ -72,7 +74,7 @@
  * A pending schedule has the message's content, one that was sent has `id`, and one that failed has `code` and `reason`.
  * @typedef {{schedule: string, conversation: string, to: string, due_at: string, state: "SCHEDULED" | "SENT" | "FAILED" | "CANCELLED",
  *     sender?: string, id?: string, code?: string, reason?: string, expires_at?: string, content_type?: string, headers?: Record<string, string>,
- *     in_reply_to?: string, text?: string, body_base64?: string}} Schedule
+ *     in_reply_to?: string, order_key?: string, text?: string, body_base64?: string}} Schedule
  */
 
 /**
@@ -95,6 +97,8 @@
  */
 
 /** @typedef {{peer: string, display_name?: string, since: string, role: Role}} Member */
+/** @typedef {{group: string, invited_by: string, at: string}} Invitation */
+/** @typedef {{id: string, scopes: Scope[], created_at: string, expires_at: string | null, label: string}} TokenInfo */
 
 /**
  * @typedef {object} AddedMembers
@@ -105,7 +109,8 @@
 /**
  * @typedef {{queue: string, private: boolean, paused: boolean, max_attempts: number, lease_ms: number, backoff_ms: number, members: number,
  *     workers: number, ready: number, delayed: number, scheduled: number, leased: number, dead: number, sent_total: number, confirmed_total: number,
- *     failed_total: number, expired_total: number, cancelled_total: number, oldest_ready_at: string | null, retention_ms?: number}} QueueInfo
+ *     failed_total: number, expired_total: number, cancelled_total: number, oldest_ready_at: string | null, retention_ms?: number,
+ *     blocked?: number, on_dead?: "continue" | "block"}} QueueInfo
  */
 
 /** @typedef {StoredMessage & JobStatus & {bytes: number}} ListedJob */

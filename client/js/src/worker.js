@@ -3,7 +3,7 @@ import { isTransient, PeerLinkError, reasonOf } from "./errors.js";
 import { refusalOf } from "./handlers.js";
 import { awaitLease } from "./leasing.js";
 import { fromJson } from "./messages.js";
-import { positive } from "./options.js";
+import { isPrintable, positive } from "./options.js";
 import { backoff, sleep, until } from "./time.js";
 import { reportUnknown } from "./unknown-options.js";
 
@@ -14,6 +14,7 @@ import { reportUnknown } from "./unknown-options.js";
  * @typedef {object} JobControls
  * @property {number} attempt starts at 1
  * @property {number} maxAttempts
+ * @property {string} [orderKey]
  * @property {AbortSignal} signal aborts when the handler should stop: after a cancellation, a lost lease, the time limit or `close`
  * @property {(reason: string) => void} reject makes the job a dead letter once the handler ends
  * @property {(delayMs: number, reason?: string) => void} retryAfter releases the job with this delay once the handler ends
@@ -22,7 +23,13 @@ import { reportUnknown } from "./unknown-options.js";
 
 /** @typedef {Content & JobControls} Job */
 /** @typedef {(job: Job) => unknown} JobHandler */
-/** @typedef {{concurrency?: number, timeLimitMs?: number}} WorkOptions */
+
+/**
+ * @typedef {object} WorkOptions
+ * @property {number} [concurrency]
+ * @property {number} [timeLimitMs]
+ * @property {string} [instance] tells replicas of one peer apart in a job's attempts; up to 64 characters
+ */
 
 /**
  * @typedef {object} WorkerHost
@@ -37,6 +44,7 @@ const WAIT_MS = 20_000;
 const CALL_TIMEOUT_MS = 10_000;
 const RETURN_TIMEOUT_MS = 2_000;
 const DELAY_MAX_MS = 86_400_000;
+const INSTANCE_CHARACTERS_MAX = 64;
 
 /** Leases jobs for its free slots, extends their leases while they run, and settles them. */
 export class Worker {
@@ -45,6 +53,7 @@ export class Worker {
   #handler;
   #concurrency;
   #timeLimitMs;
+  #instance;
   #unregister;
   #running = 0;
   #leasing = true;
@@ -62,13 +71,17 @@ export class Worker {
    * @param {JobHandler} handler
    * @param {WorkOptions} options
    */
-  constructor(host, path, handler, { concurrency = 1, timeLimitMs, ...unknown }) {
+  constructor(host, path, handler, { concurrency = 1, timeLimitMs, instance = "", ...unknown }) {
     reportUnknown("work", unknown);
     this.#host = host;
     this.#path = path;
     this.#handler = handler;
     this.#concurrency = positive("concurrency", concurrency, 1_000);
     this.#timeLimitMs = timeLimitMs === undefined ? undefined : positive("timeLimitMs", timeLimitMs);
+    if (!isPrintable(instance) || [...instance].length > INSTANCE_CHARACTERS_MAX) {
+      throw new RangeError(`instance must be a string of at most ${INSTANCE_CHARACTERS_MAX} characters without control characters`);
+    }
+    this.#instance = instance || undefined;
     this.#unregister = host.register(this);
     void this.#run();
   }
@@ -111,7 +124,8 @@ export class Worker {
     const headers = { "Idempotency-Key": crypto.getRandomValues(new Uint32Array(4)).join("-") };
     const { signal } = this.#stopped;
     const onExtended = this.#onExtended.bind(this);
-    const options = { headers, max: this.#concurrency - this.#running, waitMs: WAIT_MS, graceMs: CALL_TIMEOUT_MS, signal, onExtended };
+    const max = this.#concurrency - this.#running;
+    const options = { headers, max, instance: this.#instance, waitMs: WAIT_MS, graceMs: CALL_TIMEOUT_MS, signal, onExtended };
     let lease;
     try {
       lease = await this.#repeat(() => awaitLease(this.#host.http, `${this.#path}/leases`, options), signal);
@@ -172,6 +186,7 @@ export class Worker {
     const controls = {
       attempt: json.attempt,
       maxAttempts: lease.max_attempts,
+      orderKey: json.order_key,
       signal,
       reject: (reason) => void (result = { action: "reject", reason: reasonOf(reason) }),
       retryAfter: (delayMs, reason = "") => {

@@ -81,5 +81,6 @@ test("refuses a subject that would address another user or path", async () => {
   const { api, requests } = recording();
 
   for (const subject of [undefined, "", ".", ".."]) await assert.rejects(api.backEnd("shop").eraseUser(subject), TypeError);
+  await assert.rejects(api.manage("news").remove(".."), TypeError);
   assert.deepEqual(requests, []);
 });

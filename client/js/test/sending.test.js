@@ -144,3 +144,32 @@ for (const [older, format, splitsFrames] of [["leader", 13, true], ["relay", 14,
     assert.deepEqual(cluster.socket.sent("requests")[0].requests, [{ send: { to: "" } }]);
   });
 }
+
+test("withholds an order key from an older leader", async (t) => {
+  const cluster = new FakeCluster();
+  cluster.attached.supported_format = 14;
+  const client = await cluster.connect(t, { requestTimeoutMs: 1_000 });
+
+  await assert.rejects(client.send("jobs", "a", { orderKey: "k" }), { code: "UPGRADE_PENDING" });
+
+  assert.deepEqual(cluster.socket.sent("requests")[0].requests, [{ send: { to: "" } }]);
+});
+
+test("stays connected when an older relay refuses an order key", async (t) => {
+  const cluster = new FakeCluster();
+  cluster.attached.supported_format = 15;
+  const client = await cluster.connect(t);
+  const sending = client.send("jobs", "a", { orderKey: "k" }).catch((error) => error.code);
+  await eventually(() => cluster.socket.sent("requests").length > 0);
+
+  await cluster.breakStream({ error: { code: "PROTOCOL_VIOLATION", message: "Cannot find field: order_key in message peerlink.v1.Send" } });
+
+  assert.deepEqual([await sending, client.state], ["UPGRADE_PENDING", "connected"]);
+});
+
+test("refuses an invalid order key or instance label", async (t) => {
+  const client = await new FakeCluster().connect(t);
+
+  for (const orderKey of ["", 7, null, "a\n", "\ud800", "é".repeat(65)]) await assert.rejects(client.send("jobs", "a", { orderKey }), /orderKey/);
+  for (const instance of [7, "a\n", "x".repeat(65)]) assert.throws(() => client.queue("jobs").work(() => {}, { instance }), /instance/);
+});

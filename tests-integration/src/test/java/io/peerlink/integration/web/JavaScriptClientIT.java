@@ -59,6 +59,11 @@ final class JavaScriptClientIT {
     }
 
     @Test
+    void membershipsTokensAndOrderKeysWork() throws Exception {
+        assertThat(runWithRouters("managing.js", CLUSTER.leader())).contains("blocks its order key", "# fail 0");
+    }
+
+    @Test
     @Tag("long")
     void theClientMakesProgressOnASlowLink() throws Exception {
         assertThat(run("exec node --experimental-websocket --test-reporter=tap \"$PACKAGE/test/slow-link.js\" "
