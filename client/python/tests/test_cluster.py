@@ -144,6 +144,68 @@ def test_a_cancelled_job_is_aborted_and_a_rejected_request_fails(peer):
     working.result(60)
 
 
+def test_a_dead_letter_can_block_its_order_key(peer):
+    shop, clerk = peer("shop"), peer("clerk")
+    shop.ensure_queue("orders", on_dead="block")
+    for each in (shop, clerk, clerk):
+        each.ensure_queue("orders", on_dead="continue")
+    first, second = [shop.send("orders", text, order_key="ü &1").id for text in ("bad", "good")]
+    shop.schedule("orders", "later", 3_600, order_key="later")
+    assert shop.scheduled_jobs("orders")["scheduled"][0]["order_key"] == "later"
+
+    def handle(job):
+        if job.text == "bad":
+            raise Reject("unpaid")
+        clerk.reply(job, job.order_key)
+
+    with pytest.raises(PeerLinkError, match="instance"):
+        clerk.work("orders", handle, instance="x" * 65)
+    with pytest.raises(ValueError, match="time_limit"):
+        clerk.work("orders", handle, time_limit=0)
+    working = background(clerk.work, "orders", handle, instance="pod-1", time_limit=60)
+    with pytest.raises(PeerLinkError, match=r"MESSAGE_FAILED.*unpaid"):
+        shop.track(first, timeout=60)
+    assert shop.request("orders", "other", order_key="2").text == "2"
+    [blocked] = shop.jobs("orders", "blocked")["jobs"]
+    assert (blocked["id"], blocked["order_key"], blocked["blocked_by"]) == (second, "ü &1", first)
+    shop.purge_dead("orders")
+    assert shop.track(second, "READ", timeout=60).peer == "clerk"
+    assert shop.status(second).job["history"][0]["instance"] == "pod-1"
+    assert shop.update_queue("orders", on_dead="continue")["on_dead"] == "continue"
+    clerk.stop()
+    working.result(60)
+
+
+def test_every_end_of_tracking(peer, monkeypatch):
+    tom, una, vic = peer("tom"), peer("una"), peer("vic")
+    expired, cancelled = tom.send("una", "brief", ttl=1).id, tom.cancel(tom.send("una", "oops").id).id
+    for each in (tom, tom, una, vic):
+        each.ensure_group("trackers")
+    news = tom.send("trackers", "news").id
+    una.leave("trackers")
+    vic.listen(lambda message: vic.stop())
+    with pytest.raises(ValueError, match="name a peer"):
+        tom.track(news)
+    with pytest.raises(ValueError, match="DELIVERED or READ"):
+        tom.track(news, "SENT")
+    monkeypatch.setattr("peerlink._messages.PAGE_MAX", 1)
+
+    assert tom.track(news, peer="Vic", timeout=60).state == "DELIVERED"
+    with pytest.raises(PeerLinkError, match="TIMEOUT"):
+        tom.track(news, "READ", peer="vic", timeout=0.3)
+    vic.mark_read("trackers")
+    assert [tom.track(news, goal, peer="vic", timeout=60).state for goal in ("DELIVERED", "READ")] == ["READ", "READ"]
+    for code, id, recipient in (
+        ("RECIPIENT_LEFT", news, "una"),
+        ("UNKNOWN_NAME", news, "zoe"),
+        ("UNKNOWN_MESSAGE", "trackers/9", None),
+        ("MESSAGE_CANCELLED", cancelled, None),
+        ("MESSAGE_EXPIRED", expired, None),
+    ):
+        with pytest.raises(PeerLinkError, match=code):
+            tom.track(id, peer=recipient, timeout=60)
+
+
 def test_a_failing_handler_confirms_nothing(peer):
     sender, receiver = peer("pat"), peer("sue")
     poison = sender.send("sue", b"\xff\x00", headers={"note": "grüß"}).id

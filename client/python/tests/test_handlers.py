@@ -8,6 +8,7 @@ import ssl
 import subprocess
 import sys
 import threading
+import time
 from collections.abc import AsyncIterator, Callable, Iterator
 from concurrent.futures import Future, ThreadPoolExecutor
 from datetime import timedelta
@@ -85,7 +86,7 @@ class Loop:
     def __init__(self, router: Router, blocking: bool, method: str) -> None:
         self.router, self.blocking, self.method = router, blocking, method
 
-    def run(self, handler: Any, *, stops: tuple[int, ...] = (3,), token: Any = "token") -> None:
+    def run(self, handler: Any, *, stops: tuple[int, ...] = (3,), token: Any = "token", **options: Any) -> None:
         client: Any = (Client if self.blocking else AsyncClient)(self.router.url, token, tls=NO_AUTHORITIES)
         call = functools.partial(client.work, "q") if self.method == "work" else functools.partial(client.listen, max_attempts=1)
         self.router.on_result = lambda: len(self.router.results) in stops and client.stop()
@@ -93,12 +94,12 @@ class Loop:
         async def main() -> None:
             async with client:
                 for _ in stops:
-                    await call(handler)
+                    await call(handler, **options)
 
         if self.blocking:
             with client:
                 for _ in stops:
-                    call(handler)
+                    call(handler, **options)
         else:
             asyncio.run(main())
 
@@ -188,6 +189,31 @@ def test_a_retry_with_an_invalid_delay_fails_only_its_attempt(router: Router) ->
     Loop(router, True, "work").run(handle)
 
     assert [each.get("delay") for each in router.fields] == ["60000ms", None, None]
+
+
+@pytest.mark.parametrize("kind", ["thread", "blocked event loop", "coroutine"])
+def test_the_time_limit_fails_the_attempt_while_the_handler_keeps_its_slot(router: Router, kind: str) -> None:
+    seen = []
+
+    def block(job: Job) -> None:
+        deadline = time.monotonic() + TIMEOUT
+        while not router.results and time.monotonic() < deadline:
+            time.sleep(0.01)
+        time.sleep(0.05)
+        seen.append((job.aborted.is_set(), list(router.results), len(router.waiting)))
+
+    async def hang(job: Job) -> None:
+        try:
+            await asyncio.sleep(TIMEOUT)
+        except asyncio.CancelledError:
+            await asyncio.to_thread(block, job)
+
+    slow = hang if kind == "coroutine" else block
+    Loop(router, kind == "thread", "work").run(lambda job: job.id == "q/1" and slow(job), time_limit=0.5)
+
+    assert seen == [(True, ["failed"], 2)]
+    assert [each["jobs"] for each in router.fields] == [["q/1"], ["q/2"], ["q/3"]]
+    assert [each.get("reason") for each in router.fields] == ["the job exceeded its time limit of 500 ms", None, None]
 
 
 def test_a_failing_token_function_is_called_again(loop: Loop, router: Router) -> None:

@@ -94,17 +94,32 @@ class AsyncClient(MessageCalls, ChatCalls, GroupCalls, AccountCalls):
             raise ValueError("max_attempts must be at least 1")
         await self._consume(lambda consumer: Listener(consumer, handler, on_event, max_attempts).run())
 
-    async def work(self, queue: str, handler: Callable[[Job], object], *, concurrency: int = 1) -> None:
+    async def work(
+        self,
+        queue: str,
+        handler: Callable[[Job], object],
+        *,
+        concurrency: int = 1,
+        time_limit: Duration | None = None,
+        instance: str | None = None,
+    ) -> None:
         """Handles a queue's jobs until `stop`. Returning confirms a job, and raising fails its attempt.
 
         The lease is extended for as long as the handler runs, even if it blocks the event loop. The call waits out outages.
+        After `time_limit`, the attempt fails, `job.aborted` is set and a coroutine is cancelled. The handler counts towards the
+        concurrency until it ends. `instance` is a label of up to 64 characters that tells replicas apart in a job's attempts.
         """
-        await self._work(queue, on_event_loop(handler), concurrency)
+        await self._work(queue, on_event_loop(handler), concurrency, time_limit, instance)
 
-    async def _work(self, queue: str, handler: Attempt[Job], concurrency: int) -> None:
+    async def _work(
+        self, queue: str, handler: Attempt[Job], concurrency: int, time_limit: Duration | None, instance: str | None
+    ) -> None:
         if concurrency < 1:
             raise ValueError("concurrency must be at least 1")
-        await self._consume(lambda consumer: Worker(consumer, queue, handler).run(concurrency))
+        limit = None if time_limit is None else seconds(time_limit)
+        if limit is not None and not 0 < limit <= 365 * 86_400:
+            raise ValueError("time_limit must be positive and at most 365 days")
+        await self._consume(lambda consumer: Worker(consumer, queue, handler, limit, instance).run(concurrency))
 
     async def _consume(self, loop: Callable[[Consumer], Awaitable[None]]) -> None:
         if self._closed:

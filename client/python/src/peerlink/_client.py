@@ -67,10 +67,18 @@ class Client:
             events = None if on_event is None else thread.wrap(on_event)
             self._serve(functools.partial(self._async._listen, thread.wrap(handler), events, max_attempts))
 
-    def work(self, queue: str, handler: Callable[[Job], object], *, concurrency: int = 1) -> None:
+    def work(
+        self,
+        queue: str,
+        handler: Callable[[Job], object],
+        *,
+        concurrency: int = 1,
+        time_limit: Duration | None = None,
+        instance: str | None = None,
+    ) -> None:
         """Like `AsyncClient.work`. The handlers run on other threads. Ctrl-C stops the client, and is raised afterwards."""
         with HandlerThreads(concurrency) as threads:
-            self._serve(functools.partial(self._async._work, queue, threads.wrap(handler), concurrency))
+            self._serve(functools.partial(self._async._work, queue, threads.wrap(handler), concurrency, time_limit, instance))
 
     def _serve(self, loop: Callable[[], Coroutine[Any, Any, None]]) -> None:
         """Runs the loop. If a signal handler raises, or the program exits under a daemon thread, running handlers finish."""
@@ -107,6 +115,7 @@ class Client:
     request = _blocking(AsyncClient.request)
     reply = _blocking(AsyncClient.reply)
     status = _blocking(AsyncClient.status)
+    track = _blocking(AsyncClient.track)
     cancel = _blocking(AsyncClient.cancel)
     retract = _blocking(AsyncClient.retract)
     history = _blocking(AsyncClient.history)
@@ -121,7 +130,9 @@ class Client:
     mark_read = _blocking(AsyncClient.mark_read)
     cancel_schedule = _blocking(AsyncClient.cancel_schedule)
     create_group = _blocking(AsyncClient.create_group)
+    ensure_group = _blocking(AsyncClient.ensure_group)
     create_queue = _blocking(AsyncClient.create_queue)
+    ensure_queue = _blocking(AsyncClient.ensure_queue)
     join = _blocking(AsyncClient.join)
     leave = _blocking(AsyncClient.leave)
     groups = _blocking(AsyncClient.groups)

@@ -9,10 +9,35 @@ from ._types import Json
 
 # How long delivered messages or finished jobs are kept.
 Retention = Duration | Literal["default"]
+# Whether a dead letter releases its order key, or holds it until it is retried or purged.
+OnDead = Literal["continue", "block"]
 
 
 def _retention(value: Retention | None) -> str | None:
     return "default" if value == "default" else duration(value)
+
+
+def _group_settings(
+    private: bool | None, history: str | None, announcements: bool | None, title: str | None, retention: Retention | None
+) -> Json:
+    return {
+        "private": private,
+        "history": history,
+        "announcements": announcements,
+        "title": title,
+        "retention": _retention(retention),
+    }
+
+
+def _queue_settings(
+    max_attempts: int | None,
+    lease: Duration | None,
+    backoff: Duration | None,
+    retention: Retention | None,
+    on_dead: OnDead | None,
+) -> Json:
+    times = {"lease": duration(lease), "backoff": duration(backoff), "retention": _retention(retention)}
+    return {"max_attempts": max_attempts, "on_dead": on_dead, **times}
 
 
 def _one(sequence: int | None) -> str:
@@ -33,15 +58,21 @@ class GroupCalls:
         retention: Retention | None = None,
     ) -> None:
         """Creates a group with this peer as its owner. Fails with GROUP_EXISTS."""
-        fields = {
-            "name": name,
-            "private": private,
-            "history": history,
-            "announcements": announcements,
-            "title": title,
-            "retention": _retention(retention),
-        }
-        await self._transport.request("POST", "/groups", fields=fields)
+        settings = _group_settings(private, history, announcements, title, retention)
+        await self._transport.request("POST", "/groups", fields={"name": name, **settings})
+
+    async def ensure_group(
+        self,
+        name: str,
+        *,
+        private: bool = False,
+        history: Literal["joined", "shared"] = "joined",
+        announcements: bool = False,
+        title: str | None = None,
+        retention: Retention | None = None,
+    ) -> None:
+        """Creates the group, or joins it if it exists. An existing group keeps its settings."""
+        await self._ensure("/groups", name, _group_settings(private, history, announcements, title, retention))
 
     async def create_queue(
         self,
@@ -52,12 +83,34 @@ class GroupCalls:
         lease: Duration | None = None,
         backoff: Duration | None = None,
         retention: Retention | None = None,
+        on_dead: OnDead | None = None,
     ) -> None:
         """Creates a work queue with this peer as its owner. Fails with GROUP_EXISTS."""
-        times = {"lease": duration(lease), "backoff": duration(backoff), "retention": _retention(retention)}
-        await self._transport.request(
-            "POST", "/queues", fields={"name": name, "private": private, "max_attempts": max_attempts, **times}
-        )
+        settings = _queue_settings(max_attempts, lease, backoff, retention, on_dead)
+        await self._transport.request("POST", "/queues", fields={"name": name, "private": private, **settings})
+
+    async def ensure_queue(
+        self,
+        name: str,
+        *,
+        private: bool = False,
+        max_attempts: int | None = None,
+        lease: Duration | None = None,
+        backoff: Duration | None = None,
+        retention: Retention | None = None,
+        on_dead: OnDead | None = None,
+    ) -> None:
+        """Creates the queue, or joins it if it exists. An existing queue keeps its settings."""
+        settings = _queue_settings(max_attempts, lease, backoff, retention, on_dead)
+        await self._ensure("/queues", name, {"private": private, **settings})
+
+    async def _ensure(self, path: str, name: str, settings: Json) -> None:
+        try:
+            await self._transport.request("POST", path, fields={"name": name, **settings}, repeatable=True)
+        except PeerLinkError as error:
+            if error.code != "GROUP_EXISTS":
+                raise
+            await self.join(name)
 
     async def join(self, name: str) -> None:
         """Joins a group or a queue, unless this peer is already a member."""
@@ -90,18 +143,8 @@ class GroupCalls:
         retention: Retention | None = None,
     ) -> Json:
         """Changes the given settings."""
-        return await self._transport.request(
-            "PATCH",
-            f"/groups/{segment(name)}",
-            fields={
-                "private": private,
-                "history": history,
-                "announcements": announcements,
-                "title": title,
-                "retention": _retention(retention),
-            },
-            repeatable=True,
-        )
+        settings = _group_settings(private, history, announcements, title, retention)
+        return await self._transport.request("PATCH", f"/groups/{segment(name)}", fields=settings, repeatable=True)
 
     async def delete(self, name: str) -> None:
         """Deletes a group or a queue."""
@@ -154,30 +197,21 @@ class GroupCalls:
         backoff: Duration | None = None,
         paused: bool | None = None,
         retention: Retention | None = None,
+        on_dead: OnDead | None = None,
     ) -> Json:
         """Changes the given settings."""
-        return await self._transport.request(
-            "PATCH",
-            f"/queues/{segment(name)}",
-            fields={
-                "max_attempts": max_attempts,
-                "lease": duration(lease),
-                "backoff": duration(backoff),
-                "retention": _retention(retention),
-                "paused": paused,
-            },
-            repeatable=True,
-        )
+        settings = {**_queue_settings(max_attempts, lease, backoff, retention, on_dead), "paused": paused}
+        return await self._transport.request("PATCH", f"/queues/{segment(name)}", fields=settings, repeatable=True)
 
     async def jobs(
         self,
         name: str,
-        state: Literal["ready", "delayed", "leased"] = "ready",
+        state: Literal["ready", "blocked", "delayed", "leased"] = "ready",
         *,
         after: str | None = None,
         limit: int | None = None,
     ) -> Json:
-        """Lists the jobs in a state."""
+        """Lists the jobs in a state. A blocked job waits for the job `blocked_by`, which holds its order key."""
         return await self._transport.request(
             "GET", f"/queues/{segment(name)}/jobs", query={"state": state, "after": after, "limit": limit}
         )
@@ -187,7 +221,7 @@ class GroupCalls:
         return await self._transport.request("GET", f"/queues/{segment(name)}/scheduled", query={"after": after, "limit": limit})
 
     async def purge_waiting(self, name: str) -> Json:
-        """Cancels all ready, delayed and scheduled jobs."""
+        """Cancels all ready, blocked, delayed and scheduled jobs."""
         return await self._transport.request("DELETE", f"/queues/{segment(name)}/jobs")
 
     async def dead_letters(self, name: str, *, after: int | None = None, limit: int | None = None) -> Json:

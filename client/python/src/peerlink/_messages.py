@@ -5,13 +5,14 @@ import time
 import uuid
 from collections.abc import Mapping
 from datetime import datetime
-from typing import Any
+from typing import Any, Literal
 
 from ._consumer import LOG, POLL_SECONDS
 from ._durations import Duration, duration, seconds
 from ._errors import NoReplyError, PeerLinkError
+from ._tracking import wait_for_state
 from ._transport import Transport, segment
-from ._types import Json, Message, Scheduled, Sent, Status
+from ._types import Json, Message, Recipient, Scheduled, Sent, Status
 
 # Text, bytes, or a value that is sent as JSON.
 Body = str | bytes | dict[str, Any] | list[Any]
@@ -59,9 +60,18 @@ class MessageCalls:
         in_reply_to: str | None = None,
         receipts: bool = True,
         idempotency_key: str | None = None,
+        order_key: str | None = None,
     ) -> Sent:
-        """Sends to a peer, a group or a queue, and returns once a majority of routers have stored the message."""
-        query = {"ttl": duration(ttl), "in_reply_to": in_reply_to, "receipts": None if receipts else "none"}
+        """Sends to a peer, a group or a queue, and returns once a majority of routers have stored the message.
+
+        Jobs with the same `order_key` are leased one at a time, oldest first.
+        """
+        query = {
+            "ttl": duration(ttl),
+            "in_reply_to": in_reply_to,
+            "receipts": None if receipts else "none",
+            "order_key": order_key,
+        }
         sent = await self._submit(to, body, query, headers, content_type, idempotency_key)
         return Sent(sent["id"], sent["recipients"])
 
@@ -75,12 +85,14 @@ class MessageCalls:
         content_type: str | None = None,
         ttl: Duration | None = None,
         idempotency_key: str | None = None,
+        order_key: str | None = None,
     ) -> Scheduled:
         """Sends after a duration, or at a time. A time without a zone is local, and one in the past means now."""
         if isinstance(when, datetime) and when.timestamp() < time.time():
             LOG.warning("%s is in the past, so the message to %s is sent now", when.astimezone().isoformat(), to)
         due = {"at": when.astimezone().isoformat()} if isinstance(when, datetime) else {"delay": duration(when)}
-        accepted = await self._submit(to, body, {**due, "ttl": duration(ttl)}, headers, content_type, idempotency_key)
+        query = {**due, "ttl": duration(ttl), "order_key": order_key}
+        accepted = await self._submit(to, body, query, headers, content_type, idempotency_key)
         due_at = datetime.fromisoformat(accepted["due_at"])
         return Scheduled(
             accepted["schedule"], accepted["to"], due_at, accepted["state"], accepted.get("id"), accepted.get("reason")
@@ -95,9 +107,10 @@ class MessageCalls:
         headers: Headers | None = None,
         content_type: str | None = None,
         idempotency_key: str | None = None,
+        order_key: str | None = None,
     ) -> Message:
         """Sends a message and returns its reply, or raises `NoReplyError`. The timeout is also the time to live."""
-        query = {"ttl": duration(max(seconds(timeout), 1)), "receipts": "none"}
+        query = {"ttl": duration(max(seconds(timeout), 1)), "receipts": "none", "order_key": order_key}
         id = (await self._submit(to, body, query, headers, content_type, idempotency_key))["id"]
         deadline = time.monotonic() + seconds(timeout)
         answer: Json = {"state": "SENT"}
@@ -128,6 +141,26 @@ class MessageCalls:
         """Returns a message's state for up to 1,000 recipients whose names follow `after`."""
         query = {"after": after, "limit": PAGE_MAX, "cancellations": True}
         return Status._of(await self._transport.request("GET", message_path(id) + "/status", query=query))
+
+    async def track(
+        self,
+        id: str,
+        until: Literal["DELIVERED", "READ"] = "DELIVERED",
+        *,
+        peer: str | None = None,
+        timeout: Duration | None = None,
+    ) -> Recipient:
+        """Waits until a message has reached a state for `peer`, or for its only recipient. For a job, it waits for any worker.
+
+        Fails with MESSAGE_FAILED, MESSAGE_EXPIRED, MESSAGE_CANCELLED, RECIPIENT_LEFT or TIMEOUT, and with UNKNOWN_NAME if the
+        peer is not a recipient. It polls the status, and waits out outages.
+        """
+        if until not in ("DELIVERED", "READ"):
+            raise ValueError(f"until must be DELIVERED or READ, not {until!r}")
+        limit = None if timeout is None else seconds(timeout)
+        if limit is not None and limit <= 0:
+            raise ValueError("timeout must be positive")
+        return await wait_for_state(lambda after: self.status(id, after=after), id, until, peer, limit)
 
     async def cancel(self, id: str) -> Status:
         """Cancels a message or a job for the recipients that have not confirmed it."""

@@ -41,6 +41,7 @@ class Message:
     edited_at: datetime | None = field(default=None, kw_only=True)
     reactions: list[Reaction] = field(default_factory=list, kw_only=True)
     states: dict[str, int] = field(default_factory=dict, kw_only=True)
+    order_key: str | None = field(default=None, kw_only=True)
 
     @property
     def sequence(self) -> int:
@@ -69,6 +70,7 @@ class Message:
             edited_at=datetime.fromisoformat(item["edited_at"]) if item.get("edited_at") else None,
             reactions=[Reaction(each["key"], each["count"], each["mine"]) for each in item.get("reactions", [])],
             states=item.get("states", {}),
+            order_key=item.get("order_key"),
         )
 
 
@@ -89,7 +91,7 @@ class Page:
 
 @dataclass(frozen=True)
 class Job(Message):
-    """A leased job. `aborted` is set when the lease is lost or the job is cancelled; the handler should then raise."""
+    """A leased job. `aborted` is set by a lost lease, a cancellation or the time limit; the handler should then raise."""
 
     aborted: threading.Event = field(default_factory=threading.Event, repr=False, compare=False)
 

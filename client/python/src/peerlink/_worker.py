@@ -2,7 +2,9 @@
 
 import asyncio
 import contextlib
+import threading
 import uuid
+from concurrent.futures import Future
 from functools import partial
 
 from ._consumer import LOG, POLL_SECONDS, Consumer
@@ -18,13 +20,21 @@ _EXTEND_SECONDS_MAX = 5
 _DELAY_SECONDS_MAX = 24 * 60 * 60
 
 
+class _Overdue(Exception):
+    """The result of a handler whose attempt has already failed at the time limit."""
+
+
 class Worker:
     """Leases one job at a time for each slot. Another thread extends the leases, so a handler may block its event loop."""
 
-    def __init__(self, consumer: Consumer, queue: str, handler: Attempt[Job]) -> None:
+    def __init__(
+        self, consumer: Consumer, queue: str, handler: Attempt[Job], time_limit: float | None, instance: str | None
+    ) -> None:
         self._consumer = consumer
         self._leases = f"/queues/{segment(queue)}/leases"
         self._handler = handler
+        self._time_limit = time_limit
+        self._instance = instance or None
         self._extensions = Transport(consumer.transport.settings, consumer.transport.current)
         self._keeper = LoopThread("peerlink-leases")
 
@@ -39,7 +49,7 @@ class Worker:
 
     async def _slot(self) -> None:
         stop = self._consumer.stop
-        query = {"wait": f"{POLL_SECONDS}s"}
+        query = {"wait": f"{POLL_SECONDS}s", "instance": self._instance}
         unstarted = None
         try:
             while not stop.is_set():
@@ -68,7 +78,9 @@ class Worker:
         job = Job._of(lease["jobs"][0])
         extending = self._keeper.submit(self._extend(lease, job))
         try:
-            match await self._handler(job):
+            match await self._attempt(lease, job, extending):
+                case _Overdue():
+                    pass
                 case None:
                     await self._settle(lease, "confirm", {})
                 case Reject() as rejection:
@@ -88,6 +100,43 @@ class Worker:
             raise
         finally:
             extending.cancel()
+
+    async def _attempt(self, lease: Json, job: Job, extending: Future[None]) -> BaseException | None:
+        """Waits for the handler's end. The lease thread enforces the time limit, because the handler may block this one."""
+        if self._time_limit is None:
+            return await self._handler(job)
+        handling = asyncio.ensure_future(self._handler(job))
+        # The first to take it, the handler's end or the time limit, settles the job.
+        settling = threading.Lock()
+
+        async def expire(limit: float) -> None:
+            await asyncio.sleep(limit)
+            if settling.acquire(blocking=False):
+                extending.cancel()
+                job.aborted.set()
+                # Cancelling the future of a thread would free its slot without stopping it.
+                if isinstance(handling, asyncio.Task):
+                    handling.get_loop().call_soon_threadsafe(handling.cancel)
+                await self._release_overdue(lease, job, limit)
+
+        expiring = self._keeper.submit(expire(self._time_limit))
+        try:
+            await asyncio.gather(handling, return_exceptions=True)
+            if settling.acquire(blocking=False):
+                return handling.result()
+            await asyncio.wrap_future(expiring)
+            return _Overdue()
+        finally:
+            expiring.cancel()
+
+    async def _release_overdue(self, lease: Json, job: Job, limit: float) -> None:
+        why = f"the job exceeded its time limit of {limit * 1000:.0f} ms"
+        LOG.error("attempt %d of %s failed: %s", job.attempt, job.id, why)
+        path, fields = f"{self._leases}/{lease['lease']}/release", {"jobs": [job.id], "reason": why}
+        try:
+            await self._extensions.request("POST", path, fields=fields, repeatable=True, token=self._consumer.token)
+        except PeerLinkError as error:
+            LOG.warning("cannot release %s, so its attempt ends with its lease: %s", job.id, error)
 
     async def _extend(self, lease: Json, job: Job) -> None:
         period = min(lease["lease_ms"] / 3000, _EXTEND_SECONDS_MAX)
