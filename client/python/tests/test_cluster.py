@@ -10,13 +10,30 @@ import time
 from concurrent.futures import ThreadPoolExecutor
 from datetime import datetime, timedelta
 from pathlib import Path
+from typing import is_typeddict
 
 import pytest
+from generate_results import generate
 
-from peerlink import AsyncClient, Client, NoReplyError, PeerLinkError, Reaction, Reject
+from peerlink import AsyncClient, Client, NoReplyError, PeerLinkError, Reaction, Reject, results
 
 URLS = os.environ.get("PEERLINK_URLS", "")
 pytestmark = pytest.mark.skipif(not URLS, reason="PEERLINK_URLS is not set")
+
+
+class CheckedClient(Client):
+    """Compares the keys of each result with the TypedDict that its call declares."""
+
+    def __getattribute__(self, name):
+        call = super().__getattribute__(name)
+        declared = getattr(call, "__annotations__", {}).get("return")
+
+        def checked(*args, **kwargs):
+            result = call(*args, **kwargs)
+            assert declared.__required_keys__ <= result.keys() <= declared.__annotations__.keys()
+            return result
+
+        return checked if is_typeddict(declared) else call
 
 
 @pytest.fixture
@@ -24,7 +41,7 @@ def peer():
     clients = []
 
     def register(name):
-        clients.append(Client(URLS, timeout=60))
+        clients.append(CheckedClient(URLS, timeout=60))
         clients[-1].token = clients[-1].register(name)
         return clients[-1]
 
@@ -83,6 +100,13 @@ def test_titles_mutes_retention_and_unlisted_profiles(peer):
     assert host.update_queue("errands", retention="default")["retention_ms"] > 60_000
     host.unmute("salon")
     assert not host.conversations()["conversations"][0]["muted"]
+
+
+def test_the_result_types_match_the_openapi_document():
+    with Client(URLS) as client:
+        expected = generate(client.call("GET", "/openapi.json"))
+
+    assert Path(results.__file__).read_text() == expected, "run client/python/tests/generate_results.py"
 
 
 def test_the_examples_of_the_readme_run(capsys):

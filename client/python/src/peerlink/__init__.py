@@ -1,5 +1,6 @@
 """A client for the PeerLink message router. `Client` blocks, and `AsyncClient` is for asyncio."""
 
+from . import results
 from ._async_client import AsyncClient
 from ._client import Client
 from ._errors import NoReplyError, OutcomeUnknownError, PeerLinkError, Reject, Retry
@@ -22,4 +23,5 @@ __all__ = [
     "Scheduled",
     "Sent",
     "Status",
+    "results",
 ]

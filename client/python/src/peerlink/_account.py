@@ -2,9 +2,9 @@
 
 from typing import Literal
 
+from . import results
 from ._durations import Duration, duration
 from ._transport import Transport, segment
-from ._types import Json
 
 
 def _webhook(issuer: str | None) -> str:
@@ -14,22 +14,26 @@ def _webhook(issuer: str | None) -> str:
 class AccountCalls:
     _transport: Transport
 
-    async def me(self) -> Json:
+    async def me(self) -> results.Me:
         """Returns this peer's name, and its token's scopes."""
-        return await self._transport.request("GET", "/me")
+        return await self._transport.typed(results.Me, "GET", "/me")
 
-    async def conversations(self, *, after: str | None = None, limit: int | None = None) -> Json:
+    async def conversations(self, *, after: str | None = None, limit: int | None = None) -> results.ConversationPage:
         """Lists the conversations with their unread counts, most recent first."""
-        return await self._transport.request("GET", "/conversations", query={"after": after, "limit": limit})
+        return await self._transport.typed(
+            results.ConversationPage, "GET", "/conversations", query={"after": after, "limit": limit}
+        )
 
-    async def pending(self, peer: str | None = None, *, limit: int | None = None) -> Json:
+    async def pending(self, peer: str | None = None, *, limit: int | None = None) -> results.PendingPage:
         """Lists the messages that wait for this peer, or those that it sent to another."""
-        return await self._transport.request("GET", "/pending", query={"peer": peer, "limit": limit})
+        return await self._transport.typed(results.PendingPage, "GET", "/pending", query={"peer": peer, "limit": limit})
 
-    async def scheduled(self, *, after: str | None = None, limit: int | None = None, failed: bool = False) -> Json:
+    async def scheduled(
+        self, *, after: str | None = None, limit: int | None = None, failed: bool = False
+    ) -> results.SchedulePage:
         """Lists the pending schedules, or the failed ones."""
         query = {"after": after, "limit": limit, "state": "failed" if failed else None}
-        return await self._transport.request("GET", "/scheduled", query=query)
+        return await self._transport.typed(results.SchedulePage, "GET", "/scheduled", query=query)
 
     async def typing(self, name: str, *, stopped: bool = False) -> None:
         """Signals typing in a conversation."""
@@ -37,21 +41,21 @@ class AccountCalls:
             "POST", f"/conversations/{segment(name)}/typing", fields={"stopped": stopped}, repeatable=True
         )
 
-    async def presence(self, *peers: str) -> Json:
+    async def presence(self, *peers: str) -> results.PresenceList:
         """Returns whether peers are online."""
-        return await self._transport.request("GET", "/presence", query={"peers": ",".join(peers)})
+        return await self._transport.typed(results.PresenceList, "GET", "/presence", query={"peers": ",".join(peers)})
 
     async def search_peers(
         self, *, prefix: str | None = None, tag: str | None = None, after: str | None = None, limit: int | None = None
-    ) -> Json:
+    ) -> results.ProfilePage:
         """Searches the directory."""
-        return await self._transport.request(
-            "GET", "/peers", query={"prefix": prefix, "tag": tag, "after": after, "limit": limit}
+        return await self._transport.typed(
+            results.ProfilePage, "GET", "/peers", query={"prefix": prefix, "tag": tag, "after": after, "limit": limit}
         )
 
-    async def profile(self, peer: str) -> Json:
+    async def profile(self, peer: str) -> results.Profile:
         """Returns a peer's profile."""
-        return await self._transport.request("GET", f"/peers/{segment(peer)}/profile")
+        return await self._transport.typed(results.Profile, "GET", f"/peers/{segment(peer)}/profile")
 
     async def set_profile(
         self, *, display_name: str = "", description: str = "", tags: list[str] | None = None, listed: bool | None = None
@@ -72,17 +76,21 @@ class AccountCalls:
         """Lifts a block."""
         await self._transport.request("DELETE", f"/blocked/{segment(peer)}", repeatable=True)
 
-    async def blocked(self, *, after: str | None = None, limit: int | None = None) -> Json:
+    async def blocked(self, *, after: str | None = None, limit: int | None = None) -> results.BlockedPage:
         """Lists the blocked peers."""
-        return await self._transport.request("GET", "/blocked", query={"after": after, "limit": limit})
+        return await self._transport.typed(results.BlockedPage, "GET", "/blocked", query={"after": after, "limit": limit})
 
-    async def create_token(self, *, scopes: list[str] | None = None, ttl: Duration | None = None, label: str = "") -> Json:
+    async def create_token(
+        self, *, scopes: list[str] | None = None, ttl: Duration | None = None, label: str = ""
+    ) -> results.CreatedToken:
         """Creates an API token."""
-        return await self._transport.request("POST", "/tokens", fields={"scopes": scopes, "ttl": duration(ttl), "label": label})
+        return await self._transport.typed(
+            results.CreatedToken, "POST", "/tokens", fields={"scopes": scopes, "ttl": duration(ttl), "label": label}
+        )
 
-    async def tokens(self) -> Json:
+    async def tokens(self) -> results.TokenList:
         """Lists this peer's API tokens."""
-        return await self._transport.request("GET", "/tokens")
+        return await self._transport.typed(results.TokenList, "GET", "/tokens")
 
     async def revoke_token(self, id: str, *, compromised: bool = False) -> None:
         """Revokes an API token. `compromised` also pauses the webhooks and fails the schedules that the token created."""
@@ -100,31 +108,37 @@ class AccountCalls:
         after: Duration | None = None,
         issuer: str | None = None,
         until: Literal["delivered", "read"] | None = None,
-    ) -> Json:
+    ) -> results.WebhookSecret:
         """Sets this peer's webhook, or an issuer's, and returns its new `secret`."""
-        return await self._transport.request(
-            "PUT", _webhook(issuer), fields={"url": url, "mode": mode, "after": duration(after), "until": until}
+        return await self._transport.typed(
+            results.WebhookSecret,
+            "PUT",
+            _webhook(issuer),
+            fields={"url": url, "mode": mode, "after": duration(after), "until": until},
         )
 
-    async def webhook(self, *, issuer: str | None = None) -> Json:
+    async def webhook(self, *, issuer: str | None = None) -> results.Webhook:
         """Returns the webhook's settings and state."""
-        return await self._transport.request("GET", _webhook(issuer))
+        return await self._transport.typed(results.Webhook, "GET", _webhook(issuer))
 
-    async def test_webhook(self, *, issuer: str | None = None) -> Json:
+    async def test_webhook(self, *, issuer: str | None = None) -> results.WebhookTest:
         """Posts a test event."""
-        return await self._transport.request("POST", f"{_webhook(issuer)}/test")
+        return await self._transport.typed(results.WebhookTest, "POST", f"{_webhook(issuer)}/test")
 
-    async def rotate_webhook(self, *, issuer: str | None = None) -> Json:
+    async def rotate_webhook(self, *, issuer: str | None = None) -> results.WebhookSecret:
         """Returns a new `secret`."""
-        return await self._transport.request("POST", f"{_webhook(issuer)}/rotate")
+        return await self._transport.typed(results.WebhookSecret, "POST", f"{_webhook(issuer)}/rotate")
 
     async def remove_webhook(self, *, issuer: str | None = None) -> None:
         """Removes the webhook."""
         await self._transport.request("DELETE", _webhook(issuer), repeatable=True)
 
-    async def put_user(self, issuer: str, subject: str, *, display_name: str | None = None, listed: bool | None = None) -> Json:
+    async def put_user(
+        self, issuer: str, subject: str, *, display_name: str | None = None, listed: bool | None = None
+    ) -> results.User:
         """Creates a user, as the issuer's back end, and returns its `name`."""
-        return await self._transport.request(
+        return await self._transport.typed(
+            results.User,
             "PUT",
             f"/issuers/{segment(issuer)}/users/{segment(subject)}",
             fields={"display_name": display_name, "listed": listed},
@@ -135,8 +149,12 @@ class AccountCalls:
         """Erases a user permanently, as the issuer's back end."""
         await self._transport.request("DELETE", f"/issuers/{segment(issuer)}/users/{segment(subject)}", repeatable=True)
 
-    async def add_members(self, group: str, names: list[str], *, role: str | None = None) -> Json:
+    async def add_members(self, group: str, names: list[str], *, role: str | None = None) -> results.AddedMembers:
         """Adds up to 1,000 users to a group, as their back end."""
-        return await self._transport.request(
-            "POST", f"/groups/{segment(group)}/members", fields={"names": names, "role": role}, repeatable=True
+        return await self._transport.typed(
+            results.AddedMembers,
+            "POST",
+            f"/groups/{segment(group)}/members",
+            fields={"names": names, "role": role},
+            repeatable=True,
         )

@@ -2,6 +2,7 @@
 
 from typing import Literal
 
+from . import results
 from ._durations import Duration, duration
 from ._errors import PeerLinkError
 from ._transport import Transport, segment
@@ -124,13 +125,15 @@ class GroupCalls:
         """Leaves a group or a queue, or declines an invitation."""
         await self._transport.request("POST", f"/groups/{segment(name)}/leave")
 
-    async def groups(self, *, public: bool = False, after: str | None = None, limit: int | None = None) -> Json:
+    async def groups(self, *, public: bool = False, after: str | None = None, limit: int | None = None) -> results.GroupPage:
         """Lists this peer's groups, or the public ones."""
-        return await self._transport.request("GET", "/groups", query={"public": public, "after": after, "limit": limit})
+        return await self._transport.typed(
+            results.GroupPage, "GET", "/groups", query={"public": public, "after": after, "limit": limit}
+        )
 
-    async def group(self, name: str) -> Json:
+    async def group(self, name: str) -> results.Group:
         """Returns a group's settings."""
-        return await self._transport.request("GET", f"/groups/{segment(name)}")
+        return await self._transport.typed(results.Group, "GET", f"/groups/{segment(name)}")
 
     async def update_group(
         self,
@@ -141,26 +144,28 @@ class GroupCalls:
         announcements: bool | None = None,
         title: str | None = None,
         retention: Retention | None = None,
-    ) -> Json:
+    ) -> results.Group:
         """Changes the given settings."""
         settings = _group_settings(private, history, announcements, title, retention)
-        return await self._transport.request("PATCH", f"/groups/{segment(name)}", fields=settings, repeatable=True)
+        return await self._transport.typed(results.Group, "PATCH", f"/groups/{segment(name)}", fields=settings, repeatable=True)
 
     async def delete(self, name: str) -> None:
         """Deletes a group or a queue."""
         await self._transport.request("DELETE", f"/groups/{segment(name)}")
 
-    async def members(self, name: str, *, after: str | None = None, limit: int | None = None) -> Json:
+    async def members(self, name: str, *, after: str | None = None, limit: int | None = None) -> results.MemberPage:
         """Lists the members of a group or a queue."""
-        return await self._transport.request("GET", f"/groups/{segment(name)}/members", query={"after": after, "limit": limit})
+        return await self._transport.typed(
+            results.MemberPage, "GET", f"/groups/{segment(name)}/members", query={"after": after, "limit": limit}
+        )
 
     async def invite(self, name: str, peer: str) -> None:
         """Invites a peer."""
         await self._transport.request("PUT", f"/groups/{segment(name)}/invitations/{segment(peer)}", repeatable=True)
 
-    async def invitations(self, *, after: str | None = None, limit: int | None = None) -> Json:
+    async def invitations(self, *, after: str | None = None, limit: int | None = None) -> results.InvitationPage:
         """Lists this peer's invitations."""
-        return await self._transport.request("GET", "/invitations", query={"after": after, "limit": limit})
+        return await self._transport.typed(results.InvitationPage, "GET", "/invitations", query={"after": after, "limit": limit})
 
     async def set_role(self, name: str, peer: str, role: Literal["reader", "member", "admin", "owner"]) -> None:
         """Changes a member's role."""
@@ -180,13 +185,13 @@ class GroupCalls:
         """Lifts a ban."""
         await self._transport.request("DELETE", f"/groups/{segment(name)}/bans/{segment(peer)}", repeatable=True)
 
-    async def queues(self, *, after: str | None = None, limit: int | None = None) -> Json:
+    async def queues(self, *, after: str | None = None, limit: int | None = None) -> results.QueuePage:
         """Lists this peer's queues."""
-        return await self._transport.request("GET", "/queues", query={"after": after, "limit": limit})
+        return await self._transport.typed(results.QueuePage, "GET", "/queues", query={"after": after, "limit": limit})
 
-    async def queue(self, name: str) -> Json:
+    async def queue(self, name: str) -> results.Queue:
         """Returns a queue's settings and job counts."""
-        return await self._transport.request("GET", f"/queues/{segment(name)}")
+        return await self._transport.typed(results.Queue, "GET", f"/queues/{segment(name)}")
 
     async def update_queue(
         self,
@@ -198,10 +203,10 @@ class GroupCalls:
         paused: bool | None = None,
         retention: Retention | None = None,
         on_dead: OnDead | None = None,
-    ) -> Json:
+    ) -> results.Queue:
         """Changes the given settings."""
         settings = {**_queue_settings(max_attempts, lease, backoff, retention, on_dead), "paused": paused}
-        return await self._transport.request("PATCH", f"/queues/{segment(name)}", fields=settings, repeatable=True)
+        return await self._transport.typed(results.Queue, "PATCH", f"/queues/{segment(name)}", fields=settings, repeatable=True)
 
     async def jobs(
         self,
@@ -210,28 +215,34 @@ class GroupCalls:
         *,
         after: str | None = None,
         limit: int | None = None,
-    ) -> Json:
+    ) -> results.JobPage:
         """Lists the jobs in a state. A blocked job waits for the job `blocked_by`, which holds its order key."""
-        return await self._transport.request(
-            "GET", f"/queues/{segment(name)}/jobs", query={"state": state, "after": after, "limit": limit}
+        return await self._transport.typed(
+            results.JobPage, "GET", f"/queues/{segment(name)}/jobs", query={"state": state, "after": after, "limit": limit}
         )
 
-    async def scheduled_jobs(self, name: str, *, after: str | None = None, limit: int | None = None) -> Json:
+    async def scheduled_jobs(self, name: str, *, after: str | None = None, limit: int | None = None) -> results.SchedulePage:
         """Lists the scheduled jobs of all senders."""
-        return await self._transport.request("GET", f"/queues/{segment(name)}/scheduled", query={"after": after, "limit": limit})
+        return await self._transport.typed(
+            results.SchedulePage, "GET", f"/queues/{segment(name)}/scheduled", query={"after": after, "limit": limit}
+        )
 
-    async def purge_waiting(self, name: str) -> Json:
+    async def purge_waiting(self, name: str) -> results.JobPurge:
         """Cancels all ready, blocked, delayed and scheduled jobs."""
-        return await self._transport.request("DELETE", f"/queues/{segment(name)}/jobs")
+        return await self._transport.typed(results.JobPurge, "DELETE", f"/queues/{segment(name)}/jobs")
 
-    async def dead_letters(self, name: str, *, after: int | None = None, limit: int | None = None) -> Json:
+    async def dead_letters(self, name: str, *, after: int | None = None, limit: int | None = None) -> results.DeadLetterPage:
         """Lists the dead letters after a sequence number."""
-        return await self._transport.request("GET", f"/queues/{segment(name)}/dead", query={"after": after, "limit": limit})
+        return await self._transport.typed(
+            results.DeadLetterPage, "GET", f"/queues/{segment(name)}/dead", query={"after": after, "limit": limit}
+        )
 
-    async def retry_dead(self, name: str, sequence: int | None = None) -> Json:
+    async def retry_dead(self, name: str, sequence: int | None = None) -> results.DeadLetterChange:
         """Retries one dead letter, or all."""
-        return await self._transport.request("POST", f"/queues/{segment(name)}/dead{_one(sequence)}/retry")
+        return await self._transport.typed(
+            results.DeadLetterChange, "POST", f"/queues/{segment(name)}/dead{_one(sequence)}/retry"
+        )
 
-    async def purge_dead(self, name: str, sequence: int | None = None) -> Json:
+    async def purge_dead(self, name: str, sequence: int | None = None) -> results.DeadLetterChange:
         """Discards one dead letter, or all."""
-        return await self._transport.request("DELETE", f"/queues/{segment(name)}/dead{_one(sequence)}")
+        return await self._transport.typed(results.DeadLetterChange, "DELETE", f"/queues/{segment(name)}/dead{_one(sequence)}")

@@ -7,13 +7,15 @@ import ssl
 import time
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass
-from typing import Any
+from typing import Any, TypeVar, cast
 from urllib.parse import quote
 
 import httpx
 
 from ._errors import OutcomeUnknownError, PeerLinkError
 from ._types import Json
+
+T = TypeVar("T")
 
 _CONNECT_SECONDS = 2.0
 # A router that knows no leader retries for 10 s before it responds.
@@ -109,6 +111,10 @@ class Transport:
                 raise failure
             failures += 1
             await asyncio.sleep(delay)
+
+    async def typed(self, result: type[T], method: str, path: str, **options: Any) -> T:
+        """Like `request`, for a response that a TypedDict describes. Nothing is checked, so a newer router may add to it."""
+        return cast(T, await self.request(method, path, **options))
 
     async def _send(self, request: httpx.Request, router: str) -> httpx.Response:
         handshake_failed = False

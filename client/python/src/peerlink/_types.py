@@ -1,4 +1,4 @@
-"""The results of the main calls. The other calls return the JSON objects of the HTTP API."""
+"""The results of the main calls. The other calls return the JSON objects in `results`."""
 
 import base64
 import json
@@ -6,6 +6,8 @@ import threading
 from dataclasses import dataclass, field
 from datetime import datetime
 from typing import Any, Self
+
+from .results import JobStatus
 
 Json = dict[str, Any]
 
@@ -134,7 +136,7 @@ class Status:
     recipients: list[Recipient]
     more: bool
     retracted: bool
-    job: Json | None
+    job: JobStatus | None
 
     @classmethod
     def _of(cls, status: Json) -> Self:

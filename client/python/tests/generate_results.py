@@ -1,0 +1,107 @@
+"""Rewrites `peerlink/results.py` in a checkout from the router's OpenAPI document."""
+
+import json
+from pathlib import Path
+from typing import Any
+
+Schema = dict[str, Any]
+
+HEADER = '''"""The JSON objects that calls return. Times are ISO 8601 strings.
+
+Generated from openapi.json by tests/generate_results.py. Do not edit.
+"""
+
+from typing import Literal, NotRequired, TypedDict
+'''
+SCHEMAS = [
+    "DeadLetterChange",
+    "Group",
+    "JobPage",
+    "JobPurge",
+    "JobStatus",
+    "SchedulePage",
+    "Webhook",
+    "WebhookSecret",
+    "WebhookTest",
+]
+# The responses whose schemas have no name in the document.
+RESPONSES = {
+    "AddedMembers": "post /groups/{group}/members",
+    "BlockedPage": "get /blocked",
+    "ConversationPage": "get /conversations",
+    "CreatedToken": "post /tokens",
+    "DeadLetterPage": "get /queues/{queue}/dead",
+    "GroupPage": "get /groups",
+    "InvitationPage": "get /invitations",
+    "Me": "get /me",
+    "MemberPage": "get /groups/{group}/members",
+    "PendingPage": "get /pending",
+    "PresenceList": "get /presence",
+    "ProfilePage": "get /peers",
+    "QueuePage": "get /queues",
+    "TokenList": "get /tokens",
+    "User": "put /issuers/{issuer}/users/{subject}",
+}
+# Names for nested objects, and for those that would clash with the package's classes.
+NAMES = {
+    "AddedMembers.skipped": "SkippedMember",
+    "BlockedPage.blocked": "BlockedPeer",
+    "ConversationPage.conversations": "Conversation",
+    "GroupPage.groups": "ListedGroup",
+    "InvitationPage.invitations": "Invitation",
+    "JobHistory": "JobAttempt",
+    "JobStatus.history": "JobAttempt",
+    "ListedMessage.reactions": "ListedReaction",
+    "MemberPage.members": "Member",
+    "Message": "ListedMessage",
+    "PendingPage.messages": "PendingMessage",
+}
+SCALARS = {"string": "str", "integer": "int", "number": "float", "boolean": "bool", "null": "None"}
+
+
+def generate(document: Schema) -> str:
+    classes: dict[str, str] = {}
+
+    def annotation(schema: Schema, name: str) -> str:
+        if "$ref" in schema:
+            name = schema["$ref"].rpartition("/")[2]
+            return annotation(document["components"]["schemas"][name], name)
+        if "oneOf" in schema:
+            return " | ".join(annotation(each, name) for each in schema["oneOf"])
+        if "enum" in schema:
+            values = json.dumps([each for each in schema["enum"] if each is not None])
+            return f"Literal{values}" + (" | None" if None in schema["enum"] else "")
+        if "properties" in schema:
+            return define(schema, NAMES.get(name, name))
+        match schema["type"]:
+            case "array":
+                return f"list[{annotation(schema['items'], name)}]"
+            case "object":
+                return f"dict[str, {annotation(schema['additionalProperties'], name)}]"
+            case list(types):
+                return " | ".join(annotation({**schema, "type": each}, name) for each in types)
+            case scalar:
+                return SCALARS[scalar]
+
+    def define(schema: Schema, name: str) -> str:
+        source = f"class {name}(TypedDict):\n"
+        for key, value in schema["properties"].items():
+            kind = annotation(value, f"{name}.{key}")
+            source += f"    {key}: {kind}\n" if key in schema.get("required", []) else f"    {key}: NotRequired[{kind}]\n"
+        if not name.isidentifier() or classes.setdefault(name, source) != source:
+            raise ValueError(f"{name} needs a name of its own in NAMES")
+        return name
+
+    for name in SCHEMAS:
+        annotation({"$ref": name}, name)
+    for name, operation in RESPONSES.items():
+        method, path = operation.split()
+        responses = document["paths"][f"/v1{path}"][method]["responses"]
+        annotation(responses[min(responses)]["content"]["application/json"]["schema"], name)
+    return "\n\n".join([HEADER, *classes.values()])
+
+
+if __name__ == "__main__":
+    root = Path(__file__).resolve().parents[3]
+    openapi = root / "server/src/main/resources/io/peerlink/server/edge/web/routes/openapi.json"
+    (root / "client/python/src/peerlink/results.py").write_text(generate(json.loads(openapi.read_bytes())))
