@@ -11,6 +11,8 @@ import io.peerlink.protocol.v1.UpdateGroupRequest;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.function.Supplier;
 
 /** Creates groups with settings, changes the settings, and lists the public groups. Obtain an instance from {@link PeerLinkClient#groupSettings}. Thread-safe. */
 public final class Groups {
@@ -44,6 +46,36 @@ public final class Groups {
                         .setSharedHistory(wanted.getSharedHistory())
                         .setAnnouncements(wanted.getAnnouncements()))
                 .build());
+    }
+
+    /** Creates the group, or joins it if it exists, so every replica can call this at startup. An existing group keeps its settings. */
+    public CompletableFuture<Void> ensure(String group, GroupSettings settings) {
+        return recover(create(group, settings), ErrorCode.GROUP_EXISTS, () -> joinUnlessMember(client, group));
+    }
+
+    static CompletableFuture<Void> joinUnlessMember(SessionClient client, String group) {
+        return recover(
+                client.joinGroup(group), ErrorCode.ALREADY_A_MEMBER, () -> CompletableFuture.completedFuture(null));
+    }
+
+    /** Runs the fallback if the call fails with this code. Other failures pass without a CompletionException around them. */
+    static CompletableFuture<Void> recover(
+            CompletableFuture<?> call, ErrorCode code, Supplier<CompletableFuture<Void>> fallback) {
+        CompletableFuture<Void> result = new CompletableFuture<>();
+        call.<Void>thenApply(done -> null)
+                .exceptionallyCompose(
+                        failure -> failure.getCause() instanceof PeerLinkException error && error.code() == code
+                                ? fallback.get()
+                                : CompletableFuture.failedFuture(failure))
+                .whenComplete((done, failure) -> {
+                    if (failure == null) {
+                        result.complete(null);
+                    } else {
+                        result.completeExceptionally(
+                                failure instanceof CompletionException ? failure.getCause() : failure);
+                    }
+                });
+        return result;
     }
 
     /** Returns a public group or one of this peer's groups. Fails with UNKNOWN_NAME or NOT_A_MEMBER. */

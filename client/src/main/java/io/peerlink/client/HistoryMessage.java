@@ -140,6 +140,11 @@ public final class HistoryMessage {
         return opened().metadata().replyTarget();
     }
 
+    /** Returns a job's {@linkplain OutgoingMessage#withOrderKey order key}, if it has one. */
+    public Optional<String> orderKey() {
+        return Optional.of(run.getOrderKey()).filter(key -> !key.isEmpty());
+    }
+
     /** Returns the content type, or {@link OutgoingMessage#TEXT} if the sender set none. */
     public String contentType() {
         String type = opened().contentType();

@@ -36,6 +36,11 @@ public interface Job {
     /** Returns the message that this job answers, as the sender states it. */
     Optional<MessageId> inReplyTo();
 
+    /** Returns the job's {@linkplain OutgoingMessage#withOrderKey order key}, if it has one. */
+    default Optional<String> orderKey() {
+        return Optional.empty();
+    }
+
     /** Returns the number of this attempt across all workers, starting at 1. */
     int attempt();
 

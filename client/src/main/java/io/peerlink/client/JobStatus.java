@@ -13,9 +13,21 @@ import java.util.Optional;
  * @param history the last 10 attempts, oldest first
  * @param until when a DELAYED job becomes available, or when the lease of a LEASED job ends
  * @param cancelRequested true if the job is LEASED, and ends as CANCELLED unless its worker confirms it
+ * @param blockedBy the job that holds this job's order key, if this job is READY but cannot be leased yet
  */
 public record JobStatus(
-        State state, int attempts, List<Attempt> history, Optional<Instant> until, boolean cancelRequested) {
+        State state,
+        int attempts,
+        List<Attempt> history,
+        Optional<Instant> until,
+        boolean cancelRequested,
+        Optional<MessageId> blockedBy) {
+    /** Creates the status of a job that is not blocked. */
+    public JobStatus(
+            State state, int attempts, List<Attempt> history, Optional<Instant> until, boolean cancelRequested) {
+        this(state, attempts, history, until, cancelRequested, Optional.empty());
+    }
+
     /** Creates the status of a job whose cancellation was not requested. */
     public JobStatus(State state, int attempts, List<Attempt> history, Optional<Instant> until) {
         this(state, attempts, history, until, false);
@@ -35,7 +47,7 @@ public record JobStatus(
 
     /** The state of a job. */
     public enum State {
-        /** Available to a worker. */
+        /** Available to a worker, unless it is {@linkplain JobStatus#blockedBy blocked}. */
         READY,
         /** Waiting for a retry. */
         DELAYED,
@@ -75,10 +87,22 @@ public record JobStatus(
      * @param endedAt empty while the attempt is in progress
      * @param result how it ended
      * @param reason why it failed, or an empty string
+     * @param instance the worker's {@linkplain WorkOptions#withInstance instance label}, or an empty string
      */
-    public record Attempt(String worker, Instant startedAt, Optional<Instant> endedAt, Result result, String reason) {}
+    public record Attempt(
+            String worker,
+            Instant startedAt,
+            Optional<Instant> endedAt,
+            Result result,
+            String reason,
+            String instance) {
+        /** Creates an attempt without an instance label. */
+        public Attempt(String worker, Instant startedAt, Optional<Instant> endedAt, Result result, String reason) {
+            this(worker, startedAt, endedAt, result, reason, "");
+        }
+    }
 
-    static JobStatus of(io.peerlink.protocol.v1.JobStatus job, boolean reportsCancellations) {
+    static JobStatus of(String queue, io.peerlink.protocol.v1.JobStatus job, boolean reportsCancellations) {
         State state = switch (job.getState()) {
             case JOB_READY, JOB_BLOCKED, JOB_STATE_UNSPECIFIED, UNRECOGNIZED -> State.READY;
             case JOB_DELAYED -> State.DELAYED;
@@ -93,7 +117,8 @@ public record JobStatus(
                 job.getAttempts(),
                 job.getHistoryList().stream().map(JobStatus::attempt).toList(),
                 Reads.time(job.getUntilMs()),
-                job.getCancelRequested());
+                job.getCancelRequested(),
+                job.getBlockedBy() == 0 ? Optional.empty() : Optional.of(new MessageId(queue, job.getBlockedBy())));
     }
 
     private static Attempt attempt(JobAttempt attempt) {
@@ -109,6 +134,7 @@ public record JobStatus(
                 Instant.ofEpochMilli(attempt.getStartedAtMs()),
                 Reads.time(attempt.getEndedAtMs()),
                 result,
-                attempt.getReason());
+                attempt.getReason(),
+                attempt.getInstance());
     }
 }

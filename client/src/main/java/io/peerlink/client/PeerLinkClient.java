@@ -198,6 +198,11 @@ public interface PeerLinkClient extends AutoCloseable {
      */
     CompletableFuture<GroupChange> createGroup(String group);
 
+    /** Creates a public group, or joins it if it exists. See {@link Groups#ensure}. */
+    default CompletableFuture<Void> ensureGroup(String group) {
+        return groupSettings().ensure(group, GroupSettings.none());
+    }
+
     /** Creates a group that only invited peers can join. Otherwise like {@link #createGroup}. */
     CompletableFuture<GroupChange> createPrivateGroup(String group);
 

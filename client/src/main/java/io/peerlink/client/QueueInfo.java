@@ -20,6 +20,7 @@ import java.util.Optional;
  * @param oldestReadyAt when the oldest ready job was sent
  * @param paused true if the queue accepts jobs and leases none
  * @param scheduled the jobs that are not due yet
+ * @param blocked the jobs that wait for an earlier job of their order key; they do not count as ready
  */
 public record QueueInfo(
         String name,
@@ -33,8 +34,9 @@ public record QueueInfo(
         Totals totals,
         Optional<Instant> oldestReadyAt,
         boolean paused,
-        long scheduled) {
-    /** Describes a queue without scheduled jobs. */
+        long scheduled,
+        long blocked) {
+    /** Describes a queue without scheduled or blocked jobs. */
     public QueueInfo(
             String name,
             QueueOptions options,
@@ -47,7 +49,7 @@ public record QueueInfo(
             Totals totals,
             Optional<Instant> oldestReadyAt,
             boolean paused) {
-        this(name, options, members, workers, ready, delayed, leased, dead, totals, oldestReadyAt, paused, 0);
+        this(name, options, members, workers, ready, delayed, leased, dead, totals, oldestReadyAt, paused, 0, 0);
     }
 
     /** Describes a queue that is not paused. */
@@ -89,7 +91,8 @@ public record QueueInfo(
                         settings.getMaxAttempts(),
                         Duration.ofMillis(settings.getLeaseMs()),
                         Duration.ofMillis(settings.getBackoffMs()),
-                        info.getPrivate()),
+                        info.getPrivate(),
+                        settings.getBlockOnDead()),
                 info.getMembers(),
                 info.getWorkers(),
                 info.getReady(),
@@ -104,6 +107,7 @@ public record QueueInfo(
                         info.getCancelledTotal()),
                 Reads.time(info.getOldestReadyAtMs()),
                 info.getPaused(),
-                info.getScheduled());
+                info.getScheduled(),
+                info.getBlocked());
     }
 }

@@ -32,6 +32,11 @@ public final class QueueUpdate {
         return new QueueUpdate(request.toBuilder().setBackoffMs(TimeUnit.MILLISECONDS.convert(first)));
     }
 
+    /** Returns a copy that sets {@link QueueOptions#blockOnDead} for later dead letters. */
+    public QueueUpdate withBlockOnDead(boolean block) {
+        return new QueueUpdate(request.toBuilder().setBlockOnDead(block));
+    }
+
     /** Returns a copy that pauses or resumes the queue. A paused queue accepts jobs and leases none. */
     public QueueUpdate withPaused(boolean paused) {
         return new QueueUpdate(request.toBuilder().setPaused(paused));

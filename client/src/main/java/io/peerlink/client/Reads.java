@@ -98,7 +98,7 @@ final class Reads {
                 Instant.ofEpochMilli(page.getExpiresAtMs()),
                 items,
                 page.hasJob()
-                        ? Optional.of(JobStatus.of(page.getJob(), receipts.reportsCancellations()))
+                        ? Optional.of(JobStatus.of(id.conversation(), page.getJob(), receipts.reportsCancellations()))
                         : Optional.empty(),
                 page.getRetracted());
     }

@@ -24,7 +24,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -61,12 +60,7 @@ public final class WorkQueue {
 
     /** Creates the queue, or joins it if it exists, so every replica can call this at startup. An existing queue keeps its settings. */
     public CompletableFuture<Void> ensure(QueueOptions options) {
-        return create(options).exceptionallyCompose(failure -> {
-            Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
-            return cause instanceof PeerLinkException error && error.code() == ErrorCode.GROUP_EXISTS
-                    ? join()
-                    : CompletableFuture.failedFuture(failure);
-        });
+        return Groups.recover(create(options), ErrorCode.GROUP_EXISTS, this::join);
     }
 
     private CompletableFuture<Void> create(QueueOptions options, long retentionMs) {
@@ -88,22 +82,14 @@ public final class WorkQueue {
                                 .setMaxAttempts(options.maxAttempts())
                                 .setLeaseMs(leaseMs)
                                 .setRetentionMs(retentionMs)
+                                .setBlockOnDead(options.blockOnDead())
                                 .setBackoffMs(backoffMs)))
                 .build());
     }
 
     /** Joins the queue like {@link PeerLinkClient#joinGroup}, but also succeeds if this peer is already a member. */
     public CompletableFuture<Void> join() {
-        CompletableFuture<Void> joined = new CompletableFuture<>();
-        client.joinGroup(name).whenComplete((change, failure) -> {
-            if (failure == null
-                    || (failure instanceof PeerLinkException error && error.code() == ErrorCode.ALREADY_A_MEMBER)) {
-                joined.complete(null);
-            } else {
-                joined.completeExceptionally(failure);
-            }
-        });
-        return joined;
+        return Groups.joinUnlessMember(client, name);
     }
 
     /** Leaves the queue. Fails with LAST_OWNER. */
@@ -152,6 +138,15 @@ public final class WorkQueue {
             case LEASED -> JobState.JOB_LEASED;
             default -> JobState.JOB_STATE_UNSPECIFIED;
         };
+        return list(listed, cursor, limit);
+    }
+
+    /** Returns one page of the jobs that wait for an earlier job of their order key. Paging is as in {@link #deadLetters}. */
+    public CompletableFuture<Page<QueuedJob>> blocked(String cursor, int limit) {
+        return list(JobState.JOB_BLOCKED, cursor, limit);
+    }
+
+    private CompletableFuture<Page<QueuedJob>> list(JobState listed, String cursor, int limit) {
         ListJobsRequest request = ListJobsRequest.newBuilder()
                 .setQueue(name)
                 .setState(listed)
@@ -164,7 +159,7 @@ public final class WorkQueue {
                         page.getJobsList().stream()
                                 .map(job -> new QueuedJob(
                                         HistoryMessage.first(job.getMessage(), Opener.none()),
-                                        JobStatus.of(job.getStatus(), true)))
+                                        JobStatus.of(name, job.getStatus(), true)))
                                 .toList(),
                         page.getNextAfterSequence() == 0 ? "" : Long.toString(page.getNextAfterSequence())));
     }
@@ -186,7 +181,7 @@ public final class WorkQueue {
     }
 
     /**
-     * Cancels all ready, delayed and scheduled jobs, and returns their number like {@link #retry()}. Running jobs and dead letters stay. It enables
+     * Cancels all ready, blocked, delayed and scheduled jobs, and returns their number like {@link #retry()}. Running jobs and dead letters stay. It enables
      * {@link ClientBuilder#reportCancellations}.
      */
     public CompletableFuture<Long> purgeWaiting() {

@@ -51,7 +51,7 @@ public final class RecentRequests {
                 || (call instanceof GetHistoryRequest history
                         && (history.getByName() || history.hasAfterSequence() || history.getStates()))
                 || (call instanceof UpdateGroupRequest group && (group.hasTitle() || group.hasRetentionMs()))
-                || (call instanceof UpdateQueueRequest queue && queue.hasRetentionMs())
+                || (call instanceof UpdateQueueRequest queue && (queue.hasRetentionMs() || queue.getBlockOnDead()))
                 || (call instanceof Send send && !send.getOrderKey().isEmpty())
                 || (call instanceof PutUserRequest user && isUnlisted(user.getProfile()))
                 || (call instanceof SetWebhookRequest webhook && webhook.getUntilRead())
@@ -63,6 +63,7 @@ public final class RecentRequests {
         return !request.getCreateGroup().getTitle().isEmpty()
                 || request.getCreateGroup().getRetentionMs() != 0
                 || request.getCreateQueue().getSettings().getRetentionMs() != 0
+                || request.getCreateQueue().getSettings().getBlockOnDead()
                 || isUnlisted(request.getSetProfile().getProfile());
     }
 

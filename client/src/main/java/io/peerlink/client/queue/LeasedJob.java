@@ -180,6 +180,11 @@ final class LeasedJob implements Job {
     }
 
     @Override
+    public Optional<String> orderKey() {
+        return Optional.of(run.getOrderKey()).filter(key -> !key.isEmpty());
+    }
+
+    @Override
     public int attempt() {
         return attempt;
     }
