@@ -1,3 +1,4 @@
+import { categoryOf } from "./categories.js";
 import { reportUnknown } from "./unknown-options.js";
 
 /**
@@ -7,7 +8,7 @@ import { reportUnknown } from "./unknown-options.js";
 
 const REASON_CHARACTERS_MAX = 500;
 
-/** An error from a router or from this client. Programs should use `code`, because the message may change. */
+/** An error from a router or from this client. Programs should use `category` or `code`, because the message may change. */
 export class PeerLinkError extends Error {
   /**
    * @param {string} code
@@ -25,6 +26,15 @@ export class PeerLinkError extends Error {
     this.retryable = retryable;
     /** Set if a tracked message, a request or a schedule ended without the expected result. */
     this.outcome = outcome;
+  }
+
+  /**
+   * The kind of failure, which is the same in every SDK.
+   * @returns {import("./categories.js").ErrorCategory}
+   */
+  get category() {
+    // A request whose recipient left has the code TIMEOUT.
+    return categoryOf(this.outcome?.state === "LEFT" ? "LEFT" : this.code);
   }
 }
 

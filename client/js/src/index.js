@@ -66,3 +66,4 @@ export { HttpApi } from "./http.js";
 /** @typedef {import("./tokens.js").Tokens} Tokens */
 /** @typedef {import("./results.js").Invitation} Invitation */
 /** @typedef {import("./results.js").TokenInfo} TokenInfo */
+/** @typedef {import("./categories.js").ErrorCategory} ErrorCategory */

@@ -2,6 +2,7 @@
 
 from . import results
 from ._async_client import AsyncClient
+from ._categories import ErrorCategory
 from ._client import Client
 from ._errors import NoReplyError, OutcomeUnknownError, PeerLinkError, Reject, Retry
 from ._types import Job, Json, Message, Page, Reaction, Recipient, Scheduled, Sent, Status
@@ -9,6 +10,7 @@ from ._types import Job, Json, Message, Page, Reaction, Recipient, Scheduled, Se
 __all__ = [
     "AsyncClient",
     "Client",
+    "ErrorCategory",
     "Job",
     "Json",
     "Message",

@@ -1,5 +1,6 @@
 """The errors that the client raises, and the exceptions with which a handler chooses its result."""
 
+from ._categories import CATEGORIES, ErrorCategory
 from ._durations import Duration, seconds
 from ._types import Json
 
@@ -16,6 +17,11 @@ class PeerLinkError(Exception):
         self.retryable = retryable
         self.problem = problem or {}
 
+    @property
+    def category(self) -> ErrorCategory:
+        """The kind of failure, which is the same in every SDK."""
+        return CATEGORIES.get(self.code, "OTHER")
+
     def __str__(self) -> str:
         return f"{self.code}: {self.message}" + (f" ({self.hint})" if self.hint else "")
 
@@ -31,6 +37,13 @@ class NoReplyError(PeerLinkError):
 
     id: str = ""
     state: str = "SENT"
+
+    @property
+    def category(self) -> ErrorCategory:
+        """The kind of failure. It tells a timeout from the other ends that have the code NO_REPLY."""
+        if self.state == "CANCELLED":
+            return "CANCELLED"
+        return "UNDELIVERED" if self.state == "LEFT" else super().category
 
 
 class Reject(Exception):

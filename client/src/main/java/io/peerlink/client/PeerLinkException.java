@@ -39,6 +39,11 @@ public sealed class PeerLinkException extends RuntimeException permits NoReplyEx
         return code;
     }
 
+    /** Returns the code's category, which is the same in every SDK. */
+    public ErrorCategory category() {
+        return ErrorCategory.of(code);
+    }
+
     /** Returns true if the same call may succeed later, and false if it will fail again. */
     public boolean retryable() {
         return retryable;

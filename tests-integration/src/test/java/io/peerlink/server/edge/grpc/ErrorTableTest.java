@@ -12,11 +12,20 @@ import io.peerlink.server.edge.protocol.ErrorMapper;
 import io.peerlink.server.edge.web.http.Problem;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Checks every error code on gRPC, HTTP and the command line against the table in {@code docs/errors.md}. */
+/** Checks every error code on gRPC, HTTP, the command line and the three SDKs against {@code docs/errors.md}. */
 final class ErrorTableTest {
     @ParameterizedTest
     @EnumSource(
@@ -29,31 +38,105 @@ final class ErrorTableTest {
 
         assertThat(inSdk.code().name()).isEqualTo(code.name());
         assertThat(inSdk.retryable()).isEqualTo(error.getRetryable());
-        List<String> row = row(code.name());
-        assertThat(error.getRetryable()).as("retryable").isEqualTo(!row.get(1).equals("no"));
-        assertThat(row.subList(2, 5))
-                .containsExactly(
-                        String.valueOf(Problem.of(error).status()),
-                        failedCall.getStatus().getCode().name(),
-                        String.valueOf(ExitCode.of(inSdk.code()).number()));
+        Entry entry = entry(code.name());
+        assertThat(entry.fact("(not )?retryable")).isEqualTo(error.getRetryable() ? "retryable" : "not retryable");
+        assertThat(entry.fact("HTTP \\d+"))
+                .isEqualTo("HTTP " + Problem.of(error).status());
+        assertThat(entry.fact("`\\w+`")).isEqualTo("`" + failedCall.getStatus().getCode() + "`");
     }
 
     @ParameterizedTest
     @EnumSource
     void sdkErrorHasItsDocumentedExitCode(ErrorCode code) throws IOException {
-        List<String> row = row(code.name());
-
-        assertThat(row.get(row.size() - 3))
-                .isEqualTo(String.valueOf(ExitCode.of(code).number()));
+        assertThat(entry(code.name()).fact("exit \\d+"))
+                .isEqualTo("exit " + ExitCode.of(code).number());
     }
 
-    /** Returns the cells of a code's row. The last three are the exit code, the meaning and the remedy. */
-    private static List<String> row(String code) throws IOException {
-        List<String> rows = Files.readAllLines(Checkout.root().resolve("docs/errors.md")).stream()
-                .filter(line -> line.startsWith("| `" + code + "` |"))
-                .toList();
-        assertThat(rows).as("rows for %s", code).hasSize(1);
-        String line = rows.get(0).replace("`", "");
-        return List.of(line.substring(2, line.length() - 2).split(" \\| ", -1));
+    @Test
+    void javaHasTheDocumentedCategories() throws IOException {
+        Map<String, String> categories = new TreeMap<>();
+        for (ErrorCode code : ErrorCode.values()) {
+            categories.put(
+                    code.name(),
+                    new PeerLinkException(code, "", "", false).category().name());
+        }
+
+        assertThat(categories).containsExactlyInAnyOrderEntriesOf(documentedCategories("Java"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"JavaScript, client/js/src, categories.js", "Python, client/python/src/peerlink, _categories.py"})
+    void otherSdkHasTheDocumentedCategories(String sdk, String directory, String table) throws IOException {
+        Path sources = Checkout.root().resolve(directory);
+        Map<String, String> categories = new TreeMap<>();
+        Matcher row =
+                Pattern.compile("([A-Z_]+)\"?: [`\"]+([A-Z_\\s]+)").matcher(Files.readString(sources.resolve(table)));
+        while (row.find()) {
+            for (String code : row.group(2).split("\\s+", -1)) {
+                assertThat(categories.put(code, row.group(1)))
+                        .as("a second category of %s", code)
+                        .isNull();
+            }
+        }
+
+        assertThat(categories).containsExactlyInAnyOrderEntriesOf(documentedCategories(sdk));
+        try (Stream<Path> files = Files.walk(sources)) {
+            for (Path file : files.filter(each -> each.toString().matches(".*\\.(js|py)"))
+                    .toList()) {
+                Pattern.compile("Error\\(\\s*\"([A-Z_]+)\"")
+                        .matcher(Files.readString(file))
+                        .results()
+                        .forEach(raised ->
+                                assertThat(categories).as("raised in %s", file).containsKey(raised.group(1)));
+            }
+        }
+    }
+
+    /** A code in the manual. Its own facts precede the defaults of its section. */
+    private record Entry(String category, List<String> facts) {
+        String fact(String pattern) {
+            return facts.stream()
+                    .filter(fact -> fact.matches(pattern))
+                    .findFirst()
+                    .orElse("");
+        }
+    }
+
+    private static Map<String, String> documentedCategories(String sdk) throws IOException {
+        Map<String, String> categories = new TreeMap<>();
+        manual().forEach((code, entry) -> {
+            if (entry.facts().contains(sdk)
+                    || entry.fact("Java|JavaScript|Python").isEmpty()) {
+                categories.put(code, entry.category());
+            }
+        });
+        return categories;
+    }
+
+    private static Entry entry(String code) throws IOException {
+        return Objects.requireNonNull(manual().get(code), "the manual omits " + code);
+    }
+
+    private static Map<String, Entry> manual() throws IOException {
+        Pattern codeAndFacts = Pattern.compile("`(\\w+)`(?: \\((.*?)\\))?");
+        Map<String, Entry> entries = new TreeMap<>();
+        String category = "";
+        String defaults = "";
+        for (String line : Files.readAllLines(Checkout.root().resolve("docs/errors.md"))) {
+            if (line.startsWith("## ")) {
+                category = line.substring(3);
+            } else if (line.contains("Defaults: ")) {
+                defaults = line.replaceAll(".*Defaults: |\\.$", "");
+            } else if (line.startsWith("- `")) {
+                Matcher code = codeAndFacts.matcher(line.substring(0, line.indexOf(':')));
+                while (code.find()) {
+                    String facts = code.group(2) == null ? defaults : code.group(2) + ", " + defaults;
+                    assertThat(entries.put(code.group(1), new Entry(category, List.of(facts.split(", ", -1)))))
+                            .as("a second entry for %s", code.group(1))
+                            .isNull();
+                }
+            }
+        }
+        return entries;
     }
 }
