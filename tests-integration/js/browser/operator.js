@@ -159,6 +159,38 @@ test("an operator sees backlogs, invites a peer, and locks and recovers a name",
   await page.getByText("This view is for operators").waitFor();
 });
 
+test("a blocked job leads to the replica that holds its order key", async (t) => {
+  const { http } = await program(t, "biller");
+  const instance = `<i id="injected">pod-1</i>`;
+  await http.request("POST", "/v1/queues", { json: { name: "invoices", lease: "1h" } });
+  const send = () => http.request("POST", "/v1/conversations/invoices/messages", { json: {}, query: { order_key: MARKUP } });
+  const [first, second] = [await send(), await send()];
+  await http.request("POST", "/v1/queues/invoices/leases", { query: { instance } });
+
+  const page = await openAsOperator(t);
+  const cell = (row, title) => page.getByRole("row", { name: row }).locator(`[data-label="${title}"]`);
+  await view(page, "Queues");
+  await page.getByRole("link", { name: "invoices", exact: true }).click();
+  await page.getByRole("heading", { name: "Jobs 2" }).waitFor();
+  assert.equal(await cell("invoices", "Blocked").textContent(), "1");
+  for (const block of [true, false]) {
+    await click(page, "Edit");
+    await dialog(page).getByLabel("A dead letter blocks its order key").click();
+    await click(dialog(page), "Save");
+    await page.getByText("dead letters block their keys").waitFor({ state: block ? "visible" : "hidden" });
+  }
+  await click(page, "Leased");
+  assert.equal(await cell(first.id, "Worker").textContent(), `biller (${instance})`);
+  await click(page, "Blocked");
+  assert.equal(await cell(second.id, "Order key").textContent(), MARKUP);
+
+  await cell(second.id, "Blocked by").getByRole("link", { name: first.id }).click();
+  await page.getByText(`Leased to biller (${instance})`).waitFor();
+  await page.getByLabel("Message id").fill(second.id);
+  await click(page, "Trace");
+  await page.getByText(`Blocked by ${first.id}`).waitFor();
+});
+
 test("a link shows only the queue that it names, from any page of the list", async (t) => {
   const owner = await program(t, "queue-maker");
   for (let number = 100; number <= 150; number++) await owner.queue(`zz-${number}`).create();

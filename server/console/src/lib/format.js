@@ -59,3 +59,6 @@ export function bytes(count) {
   const power = Math.min(4, Math.floor(Math.log2(Math.max(1, count)) / 10));
   return `${number(count / 1024 ** power)} ${["B", "KiB", "MiB", "GiB", "TiB"][power]}`;
 }
+
+/** @param {{worker: string, instance?: string}} attempt */
+export const workerOf = ({ worker, instance }) => (instance ? `${worker} (${instance})` : worker);

@@ -1,12 +1,11 @@
-/** @import { Queue } from "./history.js" */
-
 const PAGE = 100;
 
 /**
  * Finds a queue in a list of queues, which is sorted by name.
- * @param {(query: {after?: string, limit: number}) => Promise<{queues: Queue[], more: boolean}>} list
+ * @template {{queue: string}} Q
+ * @param {(query: {after?: string, limit: number}) => Promise<{queues: Q[], more: boolean}>} list
  * @param {string} name a valid name
- * @returns {Promise<Queue | undefined>}
+ * @returns {Promise<Q | undefined>}
  */
 export async function findQueue(list, name) {
   // A name's prefix sorts before it.

@@ -2,7 +2,7 @@
  * An entry of `GET /v1/cluster/queues`.
  * @typedef {{queue: string, max_attempts: number, lease_ms: number, backoff_ms: number, paused: boolean, members: number,
  *     workers: number, ready: number, delayed: number, scheduled: number, leased: number, dead: number, sent_total: number, confirmed_total: number,
- *     failed_total: number, oldest_ready_at: string | null}} Queue
+ *     failed_total: number, oldest_ready_at: string | null, blocked: number, on_dead: string}} Queue
  */
 
 /** @typedef {{time: number, queue: Queue, added: number | null, done: number | null, failed: number | null, waiting: number, leased: number}} Sample */
@@ -31,7 +31,7 @@ export class QueueHistory {
         const rate = (/** @type {"sent_total" | "confirmed_total" | "failed_total"} */ total) =>
           base && time > base.time ? (Math.max(0, queue[total] - base.queue[total]) * 1000) / (time - base.time) : null;
         const rates = { added: rate("sent_total"), done: rate("confirmed_total"), failed: rate("failed_total") };
-        return [queue.queue, [...earlier, { time, queue, ...rates, waiting: queue.ready + queue.delayed, leased: queue.leased }]];
+        return [queue.queue, [...earlier, { time, queue, ...rates, waiting: queue.ready + queue.blocked + queue.delayed, leased: queue.leased }]];
       }),
     );
   }

@@ -1,5 +1,5 @@
 import { html, useState } from "htm/preact";
-import { ago, bytes, counted, duration, number } from "../lib/format.js";
+import { ago, bytes, counted, duration, number, workerOf } from "../lib/format.js";
 import { usePages, usePoll } from "../lib/hooks.js";
 import { ConfirmButton, ConfirmDialog } from "../ui/dialog.js";
 import { Choice, Pager } from "../ui/forms.js";
@@ -12,15 +12,17 @@ import { ScheduledJobs } from "./scheduled-jobs.js";
 
 /**
  * @typedef {{id: string, sender: string, sent_at: string, bytes: number, state: string, attempts: number, until: string | null,
- *     cancel_requested?: boolean, history: {worker: string}[]}} Job
+ *     cancel_requested?: boolean, order_key?: string, blocked_by?: string, history: {worker: string, instance?: string}[]}} Job
  */
 
 const POLL_MS = 2_000;
 const PAGE = 10;
 /** @type {Record<string, string>} */
-const STATES = { ready: "Ready", leased: "Leased", delayed: "Retrying", scheduled: "Scheduled" };
+const STATES = { ready: "Ready", blocked: "Blocked", leased: "Leased", delayed: "Retrying", scheduled: "Scheduled" };
 const CANCEL_WARNING = "Its sender sees CANCELLED. If a worker is running the job, it gets a cancellation signal, but its confirmation still counts.";
-const PURGE_WARNING = "This cancels all ready, retrying and scheduled jobs, and their senders see CANCELLED. Leased jobs continue.";
+const PURGE_WARNING = "This cancels all ready, blocked, retrying and scheduled jobs, and their senders see CANCELLED. Leased jobs continue.";
+
+const traceLink = (/** @type {string} */ id) => html`<a class="mono" href=${`#/trace/${id}`} title="Trace">${id}</a>`;
 
 /** @param {{operator: Operator, queue: import("./history.js").Queue}} props */
 export function Jobs({ operator, queue }) {
@@ -34,9 +36,9 @@ export function Jobs({ operator, queue }) {
   return html`
     <section class="card flush">
       <header class="card-head">
-        <h3>Jobs <span class="muted">${number(queue.ready + queue.leased + queue.delayed + queue.scheduled)}</span></h3>
+        <h3>Jobs <span class="muted">${number(queue.ready + queue.blocked + queue.leased + queue.delayed + queue.scheduled)}</span></h3>
         <div class="row wrap">
-          ${queue.ready + queue.delayed + queue.scheduled > 0 &&
+          ${queue.ready + queue.blocked + queue.delayed + queue.scheduled > 0 &&
           html`<${ConfirmButton} title=${`Purge the waiting jobs of ${queue.queue}?`} warning=${PURGE_WARNING} action=${purge}>Purge waiting<//>`}
           <${Choice} label="Job state" options=${STATES} value=${state} onChange=${setState} />
         </div>
@@ -65,15 +67,18 @@ function JobList({ operator, path, state }) {
       : html`<button class="button small danger changes" aria-label=${`Cancel ${id}`} onClick=${() => setAsking(id)}>Cancel job</button>`;
   /** @type {import("../ui/table.js").Column<Job>[]} */
   const attempt = [
-    { title: "Worker", cell: ({ history }) => history.at(-1)?.worker ?? "–" },
+    { title: "Worker", cell: ({ history }) => html`<span class="reason">${history.map(workerOf).at(-1) ?? "–"}</span>` },
     { title: state === "leased" ? "Lease ends" : "Next attempt", cell: ({ until }) => (until ? `in ${duration(Date.parse(until) - Date.now())}` : "–") },
   ];
+  const orderKey = { title: "Order key", cell: (/** @type {Job} */ { order_key }) => html`<span class="mono reason">${order_key ?? "–"}</span>` };
+  const blockedBy = { title: "Blocked by", cell: (/** @type {Job} */ { blocked_by }) => (blocked_by ? traceLink(blocked_by) : "–") };
   /** @type {import("../ui/table.js").Column<Job>[]} */
   const columns = [
-    { title: "Job", cell: ({ id }) => html`<a class="mono" href=${`#/trace/${id}`} title="Trace">${id}</a>` },
+    { title: "Job", cell: ({ id }) => traceLink(id) },
+    ...(jobs.data?.jobs.some((/** @type {Job} */ job) => job.order_key) ? [orderKey] : []),
     { title: "Sender", cell: ({ sender }) => sender },
     { title: "Sent", cell: ({ sent_at }) => ago(sent_at) },
-    ...(state === "ready" ? [] : attempt),
+    ...({ blocked: [blockedBy], leased: attempt, delayed: attempt }[state] ?? []),
     { title: "Size", kind: "number", cell: (job) => bytes(job.bytes) },
     { title: "Attempts", kind: "number", cell: ({ attempts }) => number(attempts) },
     { title: "Actions", kind: "actions", cell: action },

@@ -28,9 +28,9 @@ export function QueuesView({ operator, session, name = "" }) {
   const wanted = name.toLowerCase();
   const pages = usePages();
   const history = useRef(new QueueHistory()).current;
-  const list = (/** @type {{after?: string, limit: number}} */ query) => operator.get("/v1/cluster/queues", query);
+  /** @type {(query: {after?: string, limit: number}) => Promise<{queues: Queue[], more: boolean}>} */
+  const list = (query) => operator.get("/v1/cluster/queues", query);
   const load = async () => {
-    /** @type {{queues: Queue[], more: boolean}} */
     const page = await list({ after: pages.after, limit: PAGE });
     const elsewhere = isName(wanted) && !page.queues.some(({ queue }) => queue === wanted) && (await findQueue(list, wanted));
     const known = elsewhere ? [...page.queues, elsewhere] : page.queues;
@@ -94,6 +94,7 @@ function columns(history, selected) {
   return [
     { title: "Queue", cell: link },
     { title: "Ready", kind: "number", cell: ({ ready }) => number(ready) },
+    { title: "Blocked", kind: "number", cell: ({ blocked }) => number(blocked) },
     { title: "Leased", kind: "number", cell: ({ leased }) => number(leased) },
     { title: "Retrying", kind: "number", cell: ({ delayed }) => number(delayed) },
     { title: "Dead", kind: "number", cell: ({ dead }) => (dead > 0 ? html`<span class="pill bad">${number(dead)}</span>` : "0") },
@@ -118,6 +119,7 @@ function Details({ operator, selected, history, reload }) {
   const series = (/** @type {("added" | "done" | "failed" | "waiting" | "leased")[]} */ ...keys) =>
     keys.map((label) => ({ label, values: samples.map((sample) => sample[label]) }));
   const summary = [counted(max_attempts, "attempt"), `${duration(lease_ms)} lease`, counted(members, "member"), `${number(confirmed_total)} done`];
+  if (selected.on_dead === "block") summary.push("dead letters block their keys");
   return html`
     <header class="page-head">
       <h2>${queue}</h2>

@@ -55,8 +55,8 @@ export function EditQueueDialog({ queue, update, onClose }) {
   `;
 }
 
-/** @param {{max_attempts: number, lease_ms: number, backoff_ms: number, retention_ms?: number}} settings */
-function inputs({ max_attempts, lease_ms, backoff_ms, retention_ms }) {
+/** @param {{max_attempts: number, lease_ms: number, backoff_ms: number, retention_ms?: number, on_dead?: string}} settings */
+function inputs({ max_attempts, lease_ms, backoff_ms, retention_ms, on_dead }) {
   return html`
     <div class="row fields">
       <label>Attempts<input name="attempts" type="number" required min="1" max="1000" defaultValue=${max_attempts} /></label>
@@ -64,11 +64,13 @@ function inputs({ max_attempts, lease_ms, backoff_ms, retention_ms }) {
       <label>Backoff (s)<input name="backoff" type="number" required min="0.001" max="3600" step="0.001" defaultValue=${backoff_ms / 1_000} /></label>
     </div>
     <${RetentionField} ms=${retention_ms} />
+    <label class="check"><input name="block" type="checkbox" defaultChecked=${on_dead === "block"} />A dead letter blocks its order key</label>
   `;
 }
 
 /** @param {Record<string, string>} fields */
-function settingsOf({ attempts, lease, backoff, retention }) {
+function settingsOf({ attempts, lease, backoff, retention, block }) {
   const ms = (/** @type {string} */ seconds) => `${Math.round(Number(seconds) * 1_000)}ms`;
-  return { max_attempts: Number(attempts), lease: ms(lease), backoff: ms(backoff), retention: retention || undefined };
+  const on_dead = block ? "block" : "continue";
+  return { max_attempts: Number(attempts), lease: ms(lease), backoff: ms(backoff), retention: retention || undefined, on_dead };
 }

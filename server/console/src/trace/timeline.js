@@ -1,4 +1,4 @@
-import { counted, number } from "../lib/format.js";
+import { counted, number, workerOf } from "../lib/format.js";
 
 /**
  * A step in a message's life. A step that has not happened yet has no tone. It has no time either, and neither has a retraction or a
@@ -61,7 +61,7 @@ function recipientSteps({ peer, state, cancelled, at, delivered_at, reason, atte
 function jobSteps({ job, recipients: [end] }) {
   /** @type {Record<string, Step | undefined>} */
   const last = {
-    READY: { tone: "", icon: "clock", title: "Waiting for a worker" },
+    READY: { tone: "", icon: "clock", title: job.blocked_by ? `Blocked by ${job.blocked_by}, which holds its order key` : "Waiting for a worker" },
     DELAYED: { tone: "", icon: "clock", title: "Waiting for the next attempt" },
     LEASED: { tone: "", icon: "clock", title: "Waiting for the worker's result" },
     DEAD: { at: end?.at, tone: "bad", icon: "alert", title: `Dead letter after ${counted(attemptsOf(job), "attempt")}` },
@@ -77,7 +77,7 @@ function jobSteps({ job, recipients: [end] }) {
  * @param {Json} attempt
  * @returns {Step[]}
  */
-function attemptSteps({ worker, started_at, ended_at, result, reason, retried_at }) {
+function attemptSteps({ worker, instance, started_at, ended_at, result, reason, retried_at }) {
   /** @type {Record<string, Step | undefined>} */
   const ends = {
     CONFIRMED: { tone: "good", icon: "checks", title: `Confirmed by ${worker}` },
@@ -85,7 +85,7 @@ function attemptSteps({ worker, started_at, ended_at, result, reason, retried_at
     REJECTED: { tone: "bad", icon: "alert", title: `Rejected by ${worker}` },
     TIMED_OUT: { tone: "warn", icon: "clock", title: `The lease of ${worker} timed out` },
   };
-  const started = { at: started_at, tone: "info", icon: "work", title: `Leased to ${worker}` };
+  const started = { at: started_at, tone: "info", icon: "work", title: `Leased to ${workerOf({ worker, instance })}` };
   const end = ends[result];
   const retry = [
     { at: ended_at, tone: "bad", icon: "alert", title: "Became a dead letter" },
