@@ -33,8 +33,7 @@ export class PeerLinkError extends Error {
    * @returns {import("./categories.js").ErrorCategory}
    */
   get category() {
-    // A request whose recipient left has the code TIMEOUT.
-    return categoryOf(this.outcome?.state === "LEFT" ? "LEFT" : this.code);
+    return categoryOf(this.code);
   }
 }
 

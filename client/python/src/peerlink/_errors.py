@@ -40,10 +40,8 @@ class NoReplyError(PeerLinkError):
 
     @property
     def category(self) -> ErrorCategory:
-        """The kind of failure. It tells a timeout from the other ends that have the code NO_REPLY."""
-        if self.state == "CANCELLED":
-            return "CANCELLED"
-        return "UNDELIVERED" if self.state == "LEFT" else super().category
+        """The kind of failure. It tells a timeout from a cancellation, which also has the code NO_REPLY."""
+        return "CANCELLED" if self.state == "CANCELLED" else super().category
 
 
 class Reject(Exception):

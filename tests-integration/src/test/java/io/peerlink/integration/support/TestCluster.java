@@ -269,6 +269,7 @@ public final class TestCluster
     /** Sends SIGKILL, and returns when the process has exited. */
     public void kill(LocalRouter router) {
         router.kill();
+        paused.remove(router.id());
     }
 
     /** Sends SIGKILL to all routers at nearly the same time. */

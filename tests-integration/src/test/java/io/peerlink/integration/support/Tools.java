@@ -3,9 +3,11 @@ package io.peerlink.integration.support;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 
 /** Programs that some tests need in addition to the JDK. */
@@ -17,6 +19,19 @@ public final class Tools {
         for (String program : programs) {
             require(find(program).isPresent(), program + " is not installed");
         }
+    }
+
+    /** Requires a Python with these modules. Debian installs them for its own interpreter, which need not be the first on the PATH. */
+    public static String python(String modules) throws IOException, InterruptedException {
+        String check = "import sys, " + modules + "; assert sys.version_info >= (3, 11)";
+        for (String candidate : List.of("python3", "/usr/bin/python3")) {
+            if ((find(candidate).isPresent() || Files.isExecutable(Path.of(candidate)))
+                    && new ProcessBuilder(candidate, "-c", check).start().waitFor() == 0) {
+                return candidate;
+            }
+        }
+        require(false, "no Python 3.11 has the modules " + modules);
+        throw new AssertionError("unreachable");
     }
 
     /** Searches the PATH, and then the directory in which Debian installs servers. */

@@ -12,7 +12,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Comparator;
-import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
@@ -24,8 +23,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("parallel")
 final class PythonClientIT {
     private static final Duration TIMEOUT = Duration.ofMinutes(5);
-    private static final String MODULES =
-            "import sys, setuptools, build, httpx, pip, pytest, wheel; assert sys.version_info >= (3, 11)";
 
     @RegisterExtension
     static final TestCluster CLUSTER = TestCluster.ofThree().withWeb().with("tick = 200ms");
@@ -35,7 +32,7 @@ final class PythonClientIT {
 
     @Test
     void theInstalledWheelPassesItsTests() throws IOException, InterruptedException {
-        String python = python();
+        String python = Tools.python("setuptools, build, httpx, pip, pytest, wheel");
         Path source = Distribution.checkout().resolve("client/python");
         succeed(start("cp", "-R", source.toString(), "source"));
         succeed(start(python, "-m", "build", "--wheel", "--no-isolation", "--outdir", ".", "source"));
@@ -60,20 +57,6 @@ final class PythonClientIT {
         } finally {
             assertThat(succeed(tests)).contains(" passed").doesNotContain("skipped");
         }
-    }
-
-    /** Debian installs its Python packages for its own interpreter, which need not be the first on the PATH. */
-    private String python() throws IOException, InterruptedException {
-        Tools.require("python3");
-        for (String candidate : List.of("python3", "/usr/bin/python3")) {
-            if (Tools.find(candidate).isPresent() || Files.isExecutable(Path.of(candidate))) {
-                if (start(candidate, "-c", MODULES).waitFor() == 0) {
-                    return candidate;
-                }
-            }
-        }
-        Tools.require(false, "no Python 3.11 has the modules build, httpx, pip, pytest, setuptools and wheel");
-        throw new AssertionError("unreachable");
     }
 
     private Process start(String... command) throws IOException {
