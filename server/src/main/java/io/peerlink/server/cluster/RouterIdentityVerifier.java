@@ -193,7 +193,14 @@ public final class RouterIdentityVerifier {
      * even one that already has part of the log.
      */
     private boolean isRemoved(RouterStatus now) {
-        return isMember(now) && now.leaderId().isEmpty() && isUnknownToOthers();
+        return isMember(now) && now.leaderId().isEmpty() && (isUnknownToOthers() || isUnknownToVotersOf(now));
+    }
+
+    /** The configuration file may still list voters that have left, and they never answer. */
+    private boolean isUnknownToVotersOf(RouterStatus now) {
+        Set<String> voters = addresses(List.of(), now.voters());
+        return IdentityRejectionQuorum.isMajority(
+                voters.stream().filter(notMemberAt::contains).count(), voters.size());
     }
 
     private boolean isMember(RouterStatus now) {
