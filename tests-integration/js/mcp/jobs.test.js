@@ -42,6 +42,15 @@ test("jobs", async (t) => {
     assert.equal((await owner.call("groups")).queues[0].dead, 1);
   });
 
+  await t.test("a dead letter blocks its order key", async () => {
+    await worker.call("create_queue", { name: "ordered", on_dead: "block" });
+    const send = (text) => worker.call("send", { to: "ordered", text, order_key: "Customer 7" });
+    const [first, second] = [await send("one"), await send("two")];
+    assert.equal((await take(worker, "ordered")).untrusted_order_key, "Customer 7");
+    await worker.call("finish_job", { id: first.id, outcome: "reject" });
+    assert.equal((await worker.call("status", { id: second.id })).job.blocked_by, first.id);
+  });
+
   await t.test("the lease is extended while the agent works", async () => {
     await peerlink("--id", "worker", "queue", "create", "short", "--lease", "4s");
     await worker.call("send", { to: "short", text: "slow" });

@@ -32,7 +32,7 @@ public final class QueueUpdate {
         return new QueueUpdate(request.toBuilder().setBackoffMs(TimeUnit.MILLISECONDS.convert(first)));
     }
 
-    /** Returns a copy that sets {@link QueueOptions#blockOnDead} for later dead letters. */
+    /** Returns a copy that sets {@link QueueOptions#blockOnDead}. Turning it off releases the keys that dead letters hold. */
     public QueueUpdate withBlockOnDead(boolean block) {
         return new QueueUpdate(request.toBuilder().setBlockOnDead(block));
     }

@@ -52,7 +52,7 @@ public final class JobRunner implements AutoCloseable {
             long slots = Math.min(options.concurrency(), count);
             unreserved.set(count - slots);
             for (int i = 0; i < slots; i++) {
-                startWorker(queue, WorkOptions.defaults());
+                startWorker(queue, options.withConcurrency(1));
             }
         }
         CompletableFuture.allOf(workers.stream().map(Worker::stopped).toArray(CompletableFuture<?>[]::new))

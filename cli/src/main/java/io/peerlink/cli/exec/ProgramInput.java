@@ -25,6 +25,7 @@ public record ProgramInput(Supplier<byte[]> body, Map<String, String> metadata) 
                 metadata(job.id(), job.from(), job.attempt(), job.contentType(), job.headers(), job.inReplyTo());
         metadata.put("PL_GROUP", job.id().conversation());
         metadata.put("PL_ENCRYPTION", Encryption.NONE.name());
+        metadata.put("PL_ORDER_KEY", job.orderKey().orElse(""));
         return new ProgramInput(job::body, metadata);
     }
 
@@ -38,6 +39,7 @@ public record ProgramInput(Supplier<byte[]> body, Map<String, String> metadata) 
                 message.inReplyTo());
         metadata.put("PL_GROUP", message.group().orElse(""));
         metadata.put("PL_ENCRYPTION", message.encryption().name());
+        metadata.put("PL_ORDER_KEY", "");
         return new ProgramInput(message::body, metadata);
     }
 

@@ -83,6 +83,7 @@ record GroupTools(PeerLinkClient client) {
                 .put("name", queue.name())
                 .put("ready", queue.ready())
                 .put("delayed", queue.delayed())
+                .put("blocked", queue.blocked())
                 .put("scheduled", queue.scheduled())
                 .put("leased", queue.leased())
                 .put("dead", queue.dead())

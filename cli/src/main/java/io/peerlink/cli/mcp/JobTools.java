@@ -18,7 +18,13 @@ record JobTools(PeerLinkClient client, HeldJobs jobs, MessageViews views, SendLi
                         this::create,
                         Parameter.word("name", "The new queue's name."),
                         Parameter.integer(
-                                "max_attempts", "Attempts until a job becomes a dead letter. Default: 5.", 1, 1_000)),
+                                "max_attempts", "Attempts until a job becomes a dead letter. Default: 5.", 1, 1_000),
+                        Parameter.choice(
+                                        "on_dead",
+                                        "continue (default): a dead letter releases its order_key; block: it holds the key.",
+                                        "continue",
+                                        "block")
+                                .optional()),
                 Tool.command(
                         "take_job",
                         "Take one job from a queue that you have joined, or wait for one. Call finish_job before finish_by, or the"
@@ -47,7 +53,8 @@ record JobTools(PeerLinkClient client, HeldJobs jobs, MessageViews views, SendLi
     private Fields create(ToolCall call) throws InterruptedException {
         WorkQueue queue = client.queue(call.text("name"));
         QueueOptions defaults = QueueOptions.defaults();
-        call.await(queue.create(defaults.withMaxAttempts(call.integer("max_attempts", defaults.maxAttempts()))));
+        call.await(queue.create(defaults.withMaxAttempts(call.integer("max_attempts", defaults.maxAttempts()))
+                .withBlockOnDead(call.text("on_dead").equals("block"))));
         return new Fields().put("created", queue.name());
     }
 
@@ -57,7 +64,11 @@ record JobTools(PeerLinkClient client, HeldJobs jobs, MessageViews views, SendLi
         if (taken.isEmpty()) {
             // The query fails during an outage, which must not look like an empty queue.
             QueueInfo info = call.await(queue.info());
-            return new Fields().put("found", false).put("ready", info.ready()).put("delayed", info.delayed());
+            return new Fields()
+                    .put("found", false)
+                    .put("ready", info.ready())
+                    .put("delayed", info.delayed())
+                    .putIf(info.blocked() > 0, "blocked", info.blocked());
         }
         HeldJob held = taken.get();
         return MessageViews.untrustedResult()
@@ -67,6 +78,7 @@ record JobTools(PeerLinkClient client, HeldJobs jobs, MessageViews views, SendLi
                         views.view(Envelope.of(held.job()))
                                 .put("attempt", held.job().attempt())
                                 .put("max_attempts", held.job().maxAttempts())
+                                .put("untrusted_order_key", held.job().orderKey())
                                 .put("finish_by", held.finishBy())
                                 .putIf(held.show(), "repeated", true));
     }

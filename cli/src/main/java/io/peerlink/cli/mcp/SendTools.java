@@ -25,6 +25,9 @@ record SendTools(PeerLinkClient client, Mailbox mailbox, MessageLookup lookup, M
                 "Discard the message if it is not confirmed in this time. Default: the cluster's maximum.",
                 1,
                 Integer.MAX_VALUE);
+        Parameter orderKey = Parameter.word(
+                        "order_key", "For a job: it starts after the earlier jobs with this key have ended.")
+                .optional();
         return List.of(
                 Tool.command(
                         "send",
@@ -36,6 +39,7 @@ record SendTools(PeerLinkClient client, Mailbox mailbox, MessageLookup lookup, M
                         Parameter.word("in_reply_to", "The id of a message that this one answers.")
                                 .optional(),
                         ttl,
+                        orderKey,
                         Parameter.seconds(
                                 "delay_seconds",
                                 "Send it after this time. The result has a schedule in place of an id.",
@@ -55,7 +59,8 @@ record SendTools(PeerLinkClient client, Mailbox mailbox, MessageLookup lookup, M
                         to,
                         text,
                         Parameter.waitSeconds(),
-                        ttl),
+                        ttl,
+                        orderKey),
                 Tool.command(
                         "reply",
                         "Answer a message directly to its sender, and confirm it. To answer in a group, use send with in_reply_to.",
@@ -102,6 +107,9 @@ record SendTools(PeerLinkClient client, Mailbox mailbox, MessageLookup lookup, M
         }
         if (call.has("ttl_seconds")) {
             message = message.withTtl(call.seconds("ttl_seconds", 0));
+        }
+        if (call.has("order_key")) {
+            message = message.withOrderKey(call.text("order_key"));
         }
         sends.acquire();
         return message;

@@ -46,11 +46,13 @@ final class StatusView {
         return new Fields()
                 .put("state", job.state())
                 .putIf(job.cancelRequested(), "cancel_requested", true)
+                .put("blocked_by", job.blockedBy())
                 .put(
                         "attempts",
                         job.history().stream()
                                 .map(attempt -> new Fields()
                                         .put("worker", attempt.worker())
+                                        .putIf(!attempt.instance().isEmpty(), "untrusted_instance", attempt.instance())
                                         .put("result", attempt.result())
                                         .putIf(!attempt.reason().isEmpty(), "untrusted_reason", attempt.reason()))
                                 .toList());

@@ -37,7 +37,9 @@ public final class QueueTables {
             "oldest_ready_at",
             "cancelled_total",
             "paused",
-            "scheduled");
+            "scheduled",
+            "blocked",
+            "on_dead");
 
     private QueueTables() {}
 
@@ -46,16 +48,21 @@ public final class QueueTables {
         return format == OutputFormat.JSON
                 ? new Table(FIELDS, queues.stream().map(QueueTables::fields).toList())
                 : new Table(
-                        List.of("queue", "ready", "delayed", "leased", "dead", "workers"),
-                        queues.stream()
-                                .map(queue -> List.<Object>of(
-                                        queue.name(),
-                                        queue.ready(),
-                                        queue.delayed(),
-                                        queue.leased(),
-                                        queue.dead(),
-                                        queue.workers()))
-                                .toList());
+                                List.of("queue", "ready", "delayed", "leased", "dead", "workers"),
+                                queues.stream()
+                                        .map(queue -> List.<Object>of(
+                                                queue.name(),
+                                                queue.ready(),
+                                                queue.delayed(),
+                                                queue.leased(),
+                                                queue.dead(),
+                                                queue.workers()))
+                                        .toList())
+                        .withLabel(
+                                "blocked",
+                                queues,
+                                queue -> queue.blocked() == 0 ? "" : Long.toString(queue.blocked()),
+                                format);
     }
 
     /** The settings and counts of one queue. */
@@ -87,7 +94,9 @@ public final class QueueTables {
                 Table.orNotKnown(queue.oldestReadyAt()),
                 totals.cancelled(),
                 queue.paused(),
-                queue.scheduled());
+                queue.scheduled(),
+                queue.blocked(),
+                options.blockOnDead() ? "block" : "continue");
     }
 
     /** One row per unfinished job. */
@@ -107,7 +116,8 @@ public final class QueueTables {
             row.addAll(ResultTables.values(Body.of(message), json));
             rows.add(row);
         }
-        return new Table(columns, rows);
+        return new Table(columns, rows)
+                .withLabel("order_key", jobs, job -> job.message().orderKey().orElse(""), format);
     }
 
     /** One row per dead letter. */
@@ -140,21 +150,27 @@ public final class QueueTables {
             }
             rows.add(row);
         }
-        return new Table(columns, rows);
+        return new Table(columns, rows)
+                .withLabel(
+                        "order_key",
+                        letters,
+                        letter -> letter.message().orderKey().orElse(""),
+                        format);
     }
 
     /** A job's state and its latest worker, or in JSON all its attempts. */
     static Table.Cell job(JobStatus job) {
         JsonArray history = new JsonArray();
         Table attempts = new Table(
-                List.of("worker", "started_at", "ended_at", "result", "reason"),
+                List.of("worker", "started_at", "ended_at", "result", "reason", "instance"),
                 job.history().stream()
                         .map(attempt -> List.<Object>of(
                                 attempt.worker(),
                                 attempt.startedAt(),
                                 Table.orNotKnown(attempt.endedAt()),
                                 attempt.result(),
-                                attempt.reason()))
+                                attempt.reason(),
+                                attempt.instance()))
                         .toList());
         attempts.rows().forEach(row -> history.add(attempts.json(row)));
         JsonObject json = new JsonObject();
@@ -165,17 +181,20 @@ public final class QueueTables {
         if (job.cancelRequested()) {
             json.addProperty("cancel_requested", true);
         }
+        job.blockedBy().ifPresent(holder -> json.addProperty("blocked_by", holder.toString()));
+        String blocked = job.blockedBy().map(holder -> ",blocked_by:" + holder).orElse("");
         String worker = job.state() == JobStatus.State.LEASED
                 ? job.worker().map(name -> ":" + name).orElse("")
                 : "";
-        return new Table.Cell(job.state() + worker + (job.cancelRequested() ? ",cancel_requested" : ""), json);
+        return new Table.Cell(
+                job.state() + worker + blocked + (job.cancelRequested() ? ",cancel_requested" : ""), json);
     }
 
     /** The rows that a job's attempts add to a trace. */
     static List<List<Object>> attempts(JobStatus job) {
         List<List<Object>> events = new ArrayList<>();
         for (JobStatus.Attempt attempt : job.history()) {
-            events.add(List.of(attempt.startedAt(), "leased", attempt.worker(), ""));
+            events.add(List.of(attempt.startedAt(), "leased", attempt.worker(), attempt.instance()));
             if (attempt.result() != JobStatus.Result.CONFIRMED) {
                 attempt.endedAt()
                         .ifPresent(at -> events.add(List.of(

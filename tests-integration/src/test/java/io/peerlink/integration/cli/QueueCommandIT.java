@@ -205,4 +205,20 @@ final class QueueCommandIT {
         assertThat(withQueue("pam", "late --lease 1m30s").fail(0, "pam send late x --at", "2020-01-01 01:00 +0100"))
                 .contains("note: 2020-01-01T00:00:00Z is in the past");
     }
+
+    @Test
+    void aDeadLetterBlocksItsOrderKey() throws IOException {
+        Terminal cli = withQueue("kim", "keyed --max-attempts 1 --on-dead block");
+        cli.run("kim send keyed one --order-key c7");
+        cli.run("kim send keyed two --order-key c7");
+        assertThat(cli.run(
+                        "kim queue work keyed -n 1 --instance pod-3 --exec sh -- -c", "echo $PL_ORDER_KEY >&2; exit 3"))
+                .anyMatch(line -> line.endsWith("exit status 3: c7"));
+
+        assertThat(cli.json("kim queue jobs keyed --state blocked").toString())
+                .contains("\"order_key\":\"c7\"", "\"blocked_by\":\"keyed/1\"");
+        assertThat(cli.run("kim trace keyed/1")).anyMatch(line -> line.endsWith("leased kim pod-3"));
+        cli.run("kim queue update keyed --on-dead continue");
+        assertThat(cli.json("kim queue ls").toString()).contains("\"ready\":1", "\"on_dead\":\"continue\"");
+    }
 }

@@ -14,11 +14,13 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,7 +33,16 @@ final class QueueBench implements AutoCloseable {
     private static final Duration STALL_MAX = Duration.ofSeconds(10);
     private static final int DRAIN_PREFETCH = 2_000;
 
-    record Plan(int workers, int prefetch, int backlog, int inFlight, int size, Duration warmUp, Duration time) {
+    record Plan(
+            int workers,
+            int prefetch,
+            int backlog,
+            int keys,
+            int blocked,
+            int inFlight,
+            int size,
+            Duration warmUp,
+            Duration time) {
         /** The most jobs that the workers hold. */
         int held() {
             return workers * (prefetch + 1);
@@ -74,7 +85,11 @@ final class QueueBench implements AutoCloseable {
     Measurement run(Consumer<String> progress) throws InterruptedException {
         PeerLinkClient producer = connect("producer");
         WorkQueue queue = producer.queue(peers.name("jobs"));
-        queue.create(QueueOptions.defaults()).join();
+        queue.create(QueueOptions.defaults().withBlockOnDead(plan.blocked() > 0))
+                .join();
+        if (plan.blocked() > 0) {
+            preloadBlockedKey(producer, queue);
+        }
         List<WorkQueue> members = IntStream.range(0, plan.workers())
                 .mapToObj(i -> connect("w" + i).queue(queue.name()))
                 .toList();
@@ -111,6 +126,21 @@ final class QueueBench implements AutoCloseable {
         return result(queue.info().join());
     }
 
+    /** Makes a key's first job a dead letter, which blocks the others. */
+    private void preloadBlockedKey(PeerLinkClient producer, WorkQueue queue) throws InterruptedException {
+        OutgoingMessage job = OutgoingMessage.bytes(queue.name(), new byte[plan.size()], SendChannel.CONTENT_TYPE)
+                .withOrderKey("blocked");
+        Worker rejecting = queue.work(first -> first.reject("blocks its key"));
+        for (int left = plan.blocked() + 1; left > 0; left -= plan.inFlight()) {
+            Stream.generate(() -> producer.sendAsync(job))
+                    .limit(Math.min(left, plan.inFlight()))
+                    .toList()
+                    .forEach(CompletableFuture::join);
+        }
+        Polling.atMost(STALL_MAX, () -> queue.info().join().dead() > 0);
+        rejecting.close();
+    }
+
     private PeerLinkClient connect(String name) {
         PeerLinkClient client = peers.connect(name);
         clients.add(client);
@@ -123,7 +153,8 @@ final class QueueBench implements AutoCloseable {
             sendWindow.acquireUninterruptibly();
             long sent = System.nanoTime();
             byte[] body = new LoadBody(number, sent).bytes(plan.size());
-            producer.sendAsync(OutgoingMessage.bytes(queue, body, SendChannel.CONTENT_TYPE))
+            OutgoingMessage job = OutgoingMessage.bytes(queue, body, SendChannel.CONTENT_TYPE);
+            producer.sendAsync(plan.keys() == 0 ? job : job.withOrderKey("key-" + number % plan.keys()))
                     .whenComplete((receipt, failure) -> {
                         if (failure == null) {
                             acknowledged.incrementAndGet();
@@ -213,6 +244,8 @@ final class QueueBench implements AutoCloseable {
                 .count("workers", plan.workers())
                 .count("prefetch", plan.prefetch())
                 .count("backlog", plan.backlog())
+                .count("keys", plan.keys())
+                .count("blocked", queue.blocked())
                 .count("in_flight", plan.inFlight())
                 .count("size", plan.size())
                 .count("ready_min", readyMin)

@@ -35,8 +35,19 @@ public final class QueueBenchCommand extends MeasurementCommand {
     @Option(names = "--size", paramLabel = "BYTES", description = "body size (default: 100)")
     private int size = 100;
 
+    @Option(names = "--keys", paramLabel = "N", description = "spread the jobs over N order keys (default: no keys)")
+    private int keys;
+
+    @Option(
+            names = "--blocked",
+            paramLabel = "N",
+            description = "preload N jobs of one more order key, which wait until they expire (default: 0)")
+    private int blocked;
+
     @Override
     void validate() {
+        requireRange("--keys", keys, 0, 100_000_000);
+        requireRange("--blocked", blocked, 0, 100_000_000);
         requireRange("--workers", workers, 1, 1_000);
         requireRange("--prefetch", prefetch, 0, 10_000);
         requireRange("--backlog", backlog, 0, 100_000_000);
@@ -47,7 +58,8 @@ public final class QueueBenchCommand extends MeasurementCommand {
     @Override
     Measurement measure(BenchPeers peers, Consumer<String> progress) throws InterruptedException {
         try (QueueBench bench = new QueueBench(
-                peers, new QueueBench.Plan(workers, prefetch, backlog, inFlight, size, warmUp, duration))) {
+                peers,
+                new QueueBench.Plan(workers, prefetch, backlog, keys, blocked, inFlight, size, warmUp, duration))) {
             return bench.run(progress);
         }
     }

@@ -45,6 +45,12 @@ final class MessageOptions {
             description = "for 24 hours, a repeat with this key sends nothing and gets the first result")
     private @Nullable String idempotencyKey;
 
+    @Option(
+            names = "--order-key",
+            paramLabel = "KEY",
+            description = "for a job: start it after the earlier jobs with this key have ended")
+    private @Nullable String orderKey;
+
     String to() {
         return to;
     }
@@ -56,6 +62,9 @@ final class MessageOptions {
         }
         if (idempotencyKey != null) {
             message = message.withIdempotencyKey(idempotencyKey);
+        }
+        if (orderKey != null) {
+            message = message.withOrderKey(orderKey);
         }
         return encrypt ? message.sealed() : message;
     }

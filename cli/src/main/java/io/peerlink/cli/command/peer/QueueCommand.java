@@ -41,6 +41,15 @@ import picocli.CommandLine.Spec;
 public final class QueueCommand implements Runnable {
     private static final String IDS = "job ids, such as jobs/7 or 7 (default: all dead letters)";
 
+    private static final String ON_DEAD =
+            "continue: a dead letter releases its order key (a new queue's default); block: it holds the key";
+
+    /** The values of {@code --on-dead}. */
+    enum OnDead {
+        CONTINUE,
+        BLOCK
+    }
+
     @Spec
     private @Nullable CommandSpec spec;
 
@@ -56,18 +65,22 @@ public final class QueueCommand implements Runnable {
                             names = "--max-attempts",
                             paramLabel = "N",
                             description = "attempts before a job becomes a dead letter (default: 5)")
-                    @Nullable Integer maxAttempts,
+                    @Nullable
+                    Integer maxAttempts,
             @Option(
                             names = "--lease",
                             paramLabel = "TIME",
                             description = "how long an unresponsive worker keeps a job (default: 30s)")
-                    @Nullable Duration lease,
+                    @Nullable
+                    Duration lease,
             @Option(
                             names = "--backoff",
                             paramLabel = "TIME",
                             description = "the delay after the first failed attempt, which then doubles (default: 1s)")
-                    @Nullable Duration backoff,
+                    @Nullable
+                    Duration backoff,
             @Option(names = "--private", description = "only invited peers may join") boolean closed,
+            @Option(names = "--on-dead", paramLabel = "ACTION", description = ON_DEAD) @Nullable OnDead onDead,
             @Mixin RetentionOption retention)
             throws Exception {
         QueueOptions defaults = QueueOptions.defaults();
@@ -75,7 +88,8 @@ public final class QueueCommand implements Runnable {
                 Objects.requireNonNullElse(maxAttempts, defaults.maxAttempts()),
                 Objects.requireNonNullElse(lease, defaults.lease()),
                 Objects.requireNonNullElse(backoff, defaults.backoff()),
-                closed);
+                closed,
+                onDead == OnDead.BLOCK);
         return PeerTask.run(spec(), task -> {
             WorkQueue queue = task.client().queue(name);
             task.await(
@@ -130,20 +144,25 @@ public final class QueueCommand implements Runnable {
                             names = "--max-attempts",
                             paramLabel = "N",
                             description = "attempts before a job becomes a dead letter")
-                    @Nullable Integer maxAttempts,
+                    @Nullable
+                    Integer maxAttempts,
             @Option(names = "--lease", paramLabel = "TIME", description = "how long an unresponsive worker keeps a job")
-                    @Nullable Duration lease,
+                    @Nullable
+                    Duration lease,
             @Option(names = "--backoff", paramLabel = "TIME", description = "the delay after the first failed attempt")
-                    @Nullable Duration backoff,
+                    @Nullable
+                    Duration backoff,
+            @Option(names = "--on-dead", paramLabel = "ACTION", description = ON_DEAD) @Nullable OnDead onDead,
             @Mixin RetentionOption retention)
             throws Exception {
-        if (maxAttempts == null && lease == null && backoff == null && !retention.isGiven()) {
+        if (maxAttempts == null && lease == null && backoff == null && onDead == null && !retention.isGiven()) {
             throw new IllegalArgumentException(
-                    "nothing to change; give --max-attempts, --lease, --backoff or --retention");
+                    "nothing to change; give --max-attempts, --lease, --backoff, --on-dead or --retention");
         }
         QueueUpdate update = retention.applyTo(QueueUpdate.none());
         update = maxAttempts == null ? update : update.withMaxAttempts(maxAttempts);
         update = lease == null ? update : update.withLease(lease);
+        update = onDead == null ? update : update.withBlockOnDead(onDead == OnDead.BLOCK);
         return apply(EventType.UPDATED, name, backoff == null ? update : update.withBackoff(backoff));
     }
 
@@ -167,6 +186,7 @@ public final class QueueCommand implements Runnable {
     /** The values of {@code jobs --state}. */
     enum Listed {
         READY,
+        BLOCKED,
         DELAYED,
         LEASED,
         SCHEDULED
@@ -179,7 +199,8 @@ public final class QueueCommand implements Runnable {
                             names = "--state",
                             paramLabel = "STATE",
                             defaultValue = "ready",
-                            description = "ready (default), delayed (waiting for a retry), leased or scheduled")
+                            description =
+                                    "ready (default), blocked (by an order key), delayed (waiting for a retry), leased or scheduled")
                     Listed state,
             @Mixin ListOptions list)
             throws Exception {
@@ -196,8 +217,9 @@ public final class QueueCommand implements Runnable {
                 spec(),
                 task -> list.print(
                         task,
-                        (cursor, limit) ->
-                                task.client().queue(name).jobs(JobStatus.State.valueOf(state.name()), cursor, limit),
+                        (cursor, limit) -> state == Listed.BLOCKED
+                                ? task.client().queue(name).blocked(cursor, limit)
+                                : task.client().queue(name).jobs(JobStatus.State.valueOf(state.name()), cursor, limit),
                         jobs -> QueueTables.jobs(jobs, task.printer().format())));
     }
 
@@ -225,7 +247,7 @@ public final class QueueCommand implements Runnable {
             @Option(
                             names = "--waiting",
                             description =
-                                    "cancel all ready, delayed and scheduled jobs instead; their senders see CANCELLED")
+                                    "cancel all ready, blocked, delayed and scheduled jobs instead; their senders see CANCELLED")
                     boolean waiting,
             @Parameters(index = "0", paramLabel = "QUEUE") String name,
             @Parameters(index = "1..*", paramLabel = "ID", description = IDS) @Nullable List<String> ids)

@@ -51,13 +51,17 @@ final class QueueWorkCommand implements Callable<Integer> {
             description = "exit after N runs, including failed ones (default: no limit)")
     private @Nullable Long count;
 
+    @Option(names = "--instance", paramLabel = "LABEL", description = "identify this replica in a job's trace")
+    private String instance = "";
+
     @Override
     public Integer call() throws Exception {
         if (count != null && count < 1) {
             throw new IllegalArgumentException("--count must be at least 1");
         }
         CommandSpec command = Objects.requireNonNull(spec);
-        WorkOptions options = WorkOptions.defaults().withConcurrency(concurrency);
+        WorkOptions options =
+                WorkOptions.defaults().withConcurrency(concurrency).withInstance(instance);
         Program program = exec.program(arguments, CommonOptions.of(command).format())
                 .orElseThrow(() -> new IllegalArgumentException("queue work needs --exec PROGRAM"));
         StopSignal stop = StopSignal.installForPrograms();
