@@ -48,6 +48,7 @@ public final class Checker {
             new JobsEndOnce(),
             new ExclusiveLeases(),
             new DurableAttempts(),
+            new OrderedKeys(),
             new PunctualSchedules(),
             new DecisiveCancellations(),
             new CompleteErasures(),

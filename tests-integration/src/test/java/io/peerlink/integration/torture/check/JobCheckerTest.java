@@ -90,8 +90,9 @@ final class JobCheckerTest {
         pausedWorker(LEASE_LOST);
         assertViolates();
         assertThat(Checker.check(events).jobs())
-                .hasToString("queue: 1 jobs acknowledged, 1 confirmed, 0 failed, 0 expired, 2 attempts started,"
-                        + " 1 leases timed out, 1 results did not count");
+                .hasToString(
+                        "queue: 1 jobs acknowledged, 1 confirmed, 0 failed, 0 expired, 0 cancelled, 2 attempts started,"
+                                + " 1 leases timed out, 1 results did not count");
     }
 
     @Test
@@ -267,5 +268,16 @@ final class JobCheckerTest {
     void aRunWithoutJobsLacksCoverage() {
         assertThat(Checker.check(List.of()).jobs().missing())
                 .contains("0 jobs acknowledged (of at least 20)", "0 jobs expired (of at least 1)");
+    }
+
+    @Test
+    void aJobMayOvertakeOnlyJobsOfOtherKeys() {
+        events.add(JobEvents.sent(JOB, 1, false));
+        ran(0, 1, CONFIRMED);
+        confirmed(1, 0);
+        events.addAll(events.stream().map(event -> event.place(JOB + 1)).toList());
+        assertViolates("I34");
+        events.add(JobEvents.sent(JOB + 1, 2, false));
+        assertViolates();
     }
 }

@@ -15,9 +15,13 @@ final class JobRecords {
     /** The attempts in the final status. */
     final List<Event> attempts = new ArrayList<>();
 
-    @Nullable Event status;
+    @Nullable
+    Event status;
 
     boolean isTrimmed;
+    boolean mayBeCancelled;
+    /** 0 if the job has no key, or its send was not acknowledged. */
+    long orderKey;
 
     private final long sequence;
 
@@ -27,6 +31,10 @@ final class JobRecords {
 
     void add(Event event) {
         switch (event.kind()) {
+            case JOB_SENT -> {
+                orderKey = event.number();
+                mayBeCancelled = event.extra() == 1;
+            }
             case JOB_STARTED -> starts.add(event);
             case JOB_SETTLED -> settlements.add(event);
             case JOB_RECEIPT -> receipts.add(event);
@@ -38,7 +46,8 @@ final class JobRecords {
     }
 
     /** Returns the result that the final status has for a worker's record, or null if that worker has no such attempt. */
-    @Nullable Result storedResult(Event ofWorker) {
+    @Nullable
+    Result storedResult(Event ofWorker) {
         return attempts.stream()
                 .filter(attempt -> isSameAttempt(attempt, ofWorker))
                 .findFirst()

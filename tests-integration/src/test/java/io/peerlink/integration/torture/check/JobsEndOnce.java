@@ -62,7 +62,9 @@ final class JobsEndOnce extends Invariant {
         } else {
             Receipt.Kind kind = Codes.receipt(job.receipts.get(0).code());
             boolean confirmed = job.starts.stream().anyMatch(start -> JobEvents.result(start) == Result.CONFIRMED);
-            if (kind == Receipt.Kind.FAILED || (kind == Receipt.Kind.DELIVERED && !confirmed)) {
+            if (kind == Receipt.Kind.FAILED
+                    || (kind == Receipt.Kind.CANCELLED && !job.mayBeCancelled)
+                    || (kind == Receipt.Kind.DELIVERED && !confirmed)) {
                 violated(() -> job + " was trimmed with the receipt " + kind);
             }
         }
@@ -82,8 +84,9 @@ final class JobsEndOnce extends Invariant {
             case CONFIRMED -> last == Result.CONFIRMED;
             case DEAD -> last == Result.REJECTED || (failed && exhausted);
             case EXPIRED -> (count == 0 || (failed && !exhausted)) && status.hash() >= status.extra();
+            case CANCELLED -> job.mayBeCancelled && last != Result.CONFIRMED;
             // FAILED needs a purge or the queue's deletion, and the harness does neither.
-            case READY, DELAYED, LEASED, FAILED, CANCELLED -> false;
+            case READY, DELAYED, LEASED, FAILED -> false;
         };
     }
 
@@ -95,9 +98,10 @@ final class JobsEndOnce extends Invariant {
         Receipt.Kind kind = switch (state) {
             case CONFIRMED -> Receipt.Kind.DELIVERED;
             case EXPIRED -> Receipt.Kind.EXPIRED;
+            case CANCELLED -> Receipt.Kind.CANCELLED;
             default -> Receipt.Kind.FAILED;
         };
-        int worker = state == State.EXPIRED
+        int worker = state == State.EXPIRED || state == State.CANCELLED
                 ? Names.UNKNOWN
                 : job.attempts.get(job.attempts.size() - 1).other();
         Event receipt = job.receipts.get(0);

@@ -36,7 +36,7 @@ public final class JobProducer implements AutoCloseable {
     /** Connects and creates the queue. */
     public JobProducer(ClientSettings settings, HistoryWriter history) {
         this.history = history;
-        client = TortureQueue.client(settings, "producer").reportFailures().build();
+        client = TortureQueue.client(settings, "producer").exactStates().build();
         try {
             client.onReceipt(this::record);
             client.subscribeToReceipts();
@@ -55,9 +55,20 @@ public final class JobProducer implements AutoCloseable {
         for (long turn = 0; !stopping; turn++) {
             JobType type = JobType.of(turn);
             OutgoingMessage job = OutgoingMessage.text(TortureQueue.NAME, type.name());
+            // Neighbours share a key. The periods are coprime to that of the types, so every combination occurs.
+            int key = switch ((int) (turn % 7)) {
+                case 0, 1 -> 1;
+                case 2, 3 -> 2;
+                default -> 0;
+            };
+            boolean cancels = turn % 11 == 10;
+            job = key == 0 ? job : job.withOrderKey("key-" + key);
             client.sendAsync(type.hasShortTtl() ? job.withTtl(SHORT_TTL) : job).whenComplete((sent, failure) -> {
                 if (sent != null) {
-                    history.append(JobEvents.sent(sent.id().sequence()));
+                    history.append(JobEvents.sent(sent.id().sequence(), key, cancels));
+                    if (cancels) {
+                        client.cancel(sent.id());
+                    }
                 } else {
                     System.err.println("a job was not acknowledged: " + failure);
                 }
@@ -89,7 +100,7 @@ public final class JobProducer implements AutoCloseable {
             return false;
         }
         QueueInfo queue = info();
-        return queue.ready() + queue.delayed() + queue.leased() == 0
+        return queue.ready() + queue.blocked() + queue.delayed() + queue.leased() == 0
                 && receipted.size() >= queue.totals().sent();
     }
 

@@ -33,6 +33,11 @@ public final class JobEvents {
         return of(Kind.JOB_SENT, job);
     }
 
+    /** @param key the number of the job's order key, or 0 if it has none */
+    public static Event sent(long job, int key, boolean willBeCancelled) {
+        return sent(job).number(key).extra(willBeCancelled ? 1 : 0);
+    }
+
     public static Event started(long job, int worker, int attempt, JobStatus.Result intended) {
         return of(Kind.JOB_STARTED, job).other(worker).number(attempt).code(RESULTS.indexOf(intended));
     }
