@@ -6,18 +6,19 @@ import io.peerlink.integration.structure.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Checks that {@code docs/patterns.md} shows the examples that {@link PatternsIT} runs. */
+/** Checks that the manual shows the examples that {@link PatternsIT} runs. */
 final class PatternsTest {
     @ParameterizedTest
-    @ValueSource(strings = {"JobsExample", "RequestExample", "ChatExample"})
-    void thePageShowsTheExampleThatRuns(String name) throws IOException {
+    @CsvSource({"JobsExample,services", "RequestExample,patterns", "ChatExample,patterns"})
+    void thePageShowsTheExampleThatRuns(String name, String page) throws IOException {
         String source = Files.readString(Checkout.root()
                 .resolve("tests-integration/src/test/java/io/peerlink/integration/docs/" + name + ".java"));
         String example = source.split("// \\[example]\n", 3)[1];
 
-        assertThat(Files.readString(Checkout.root().resolve("docs/patterns.md")))
+        assertThat(Files.readString(Checkout.root().resolve("docs/" + page + ".md")))
                 .contains("```java\n" + example.stripIndent().stripTrailing() + "\n```");
         assertThat(source.lines()).hasSizeLessThan(60);
     }

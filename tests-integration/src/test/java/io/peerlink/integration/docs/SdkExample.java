@@ -17,11 +17,13 @@ public final class SdkExample {
         try (PeerLinkClient alice = PeerLinkClient.builder()
                         .servers(servers)
                         .identity(aliceKey)
+                        .exactStates()
                         .build()
                         .connect();
                 PeerLinkClient bob = PeerLinkClient.builder()
                         .servers(servers)
                         .identity(bobKey)
+                        .exactStates()
                         .build()
                         .connect()) {
             alice.subscribeToReceipts(); // receipts only; messages sent to alice stay in her inbox

@@ -56,7 +56,7 @@ final class WebClusterIT {
         String script = "set -e\n" + blocks(page, "sh").get(0)
                 + "python3 - <<'END'\n" + blocks(page, "python").get(0) + "END\n"
                 + "node --input-type=module - <<'END'\n" + blocks(page, "js").get(0) + "END\n"
-                + blocks(page, "sh").get(1)
+                + blocks("docs/services.md", "sh").get(0)
                 + "echo $ALICE";
 
         List<String> lines =
