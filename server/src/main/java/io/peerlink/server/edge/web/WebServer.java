@@ -10,6 +10,7 @@ import io.peerlink.server.edge.web.http.ConsoleFiles;
 import io.peerlink.server.edge.web.http.RequestRouter;
 import io.peerlink.server.edge.web.http.Route;
 import io.peerlink.server.edge.web.routes.Routes;
+import io.peerlink.server.edge.web.routes.websocket.WebSocketSession;
 import io.peerlink.server.tls.RouterTls;
 import io.vertx.core.Deployable;
 import io.vertx.core.DeploymentOptions;
@@ -115,7 +116,7 @@ public final class WebServer implements AutoCloseable {
                 .setHttp2ClearTextEnabled(false)
                 .setMaxInitialLineLength(config.connections().headerBytes())
                 .setMaxHeaderSize(config.connections().headerBytes())
-                .setMaxWebSocketFrameSize(Routes.webSocketMessageBytesMax(config))
+                .setMaxWebSocketFrameSize(WebSocketSession.messageBytesMax(config))
                 .setPerMessageWebSocketCompressionSupported(false)
                 .setPerFrameWebSocketCompressionSupported(false);
         tls.ifPresent(credentials -> options.setSsl(true)

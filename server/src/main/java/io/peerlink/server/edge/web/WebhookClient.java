@@ -2,7 +2,7 @@ package io.peerlink.server.edge.web;
 
 import io.netty.channel.Channel;
 import io.peerlink.protocol.v1.InboxItem;
-import io.peerlink.server.edge.web.routes.WebhookJson;
+import io.peerlink.server.edge.web.routes.webhook.WebhookJson;
 import io.peerlink.server.edge.webhook.Destination;
 import io.peerlink.server.edge.webhook.PostResult;
 import io.peerlink.server.edge.webhook.WebhookTransport;

@@ -1,9 +1,28 @@
 package io.peerlink.server.edge.web.routes;
 
-import io.peerlink.server.config.ServerConfig;
 import io.peerlink.server.edge.web.http.Reply;
 import io.peerlink.server.edge.web.http.Route;
 import io.peerlink.server.edge.web.http.Route.Access;
+import io.peerlink.server.edge.web.routes.account.AccountRoutes;
+import io.peerlink.server.edge.web.routes.account.BackEndRoutes;
+import io.peerlink.server.edge.web.routes.account.DirectoryRoutes;
+import io.peerlink.server.edge.web.routes.account.ErasureRoutes;
+import io.peerlink.server.edge.web.routes.chat.ChatRoutes;
+import io.peerlink.server.edge.web.routes.chat.TimelineRoutes;
+import io.peerlink.server.edge.web.routes.group.GroupRoutes;
+import io.peerlink.server.edge.web.routes.group.MembershipRoutes;
+import io.peerlink.server.edge.web.routes.message.InboxRoutes;
+import io.peerlink.server.edge.web.routes.message.MessageRoutes;
+import io.peerlink.server.edge.web.routes.message.OutboxRoutes;
+import io.peerlink.server.edge.web.routes.message.ReplyRoutes;
+import io.peerlink.server.edge.web.routes.operator.InspectionRoutes;
+import io.peerlink.server.edge.web.routes.operator.OperatorRoutes;
+import io.peerlink.server.edge.web.routes.operator.RecoveryRoutes;
+import io.peerlink.server.edge.web.routes.queue.JobRoutes;
+import io.peerlink.server.edge.web.routes.queue.LeaseRoutes;
+import io.peerlink.server.edge.web.routes.queue.QueueRoutes;
+import io.peerlink.server.edge.web.routes.webhook.WebhookRoutes;
+import io.peerlink.server.edge.web.routes.websocket.WebSocketSession;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -15,9 +34,6 @@ import java.util.stream.Stream;
 
 /** The table of all routes. A test keeps it in step with {@code openapi.json}. */
 public final class Routes {
-    /** The same allowance as on the gRPC port. It also covers the base64 expansion of the largest frame. */
-    private static final int MESSAGE_OVERHEAD_BYTES = 2 * 1024 * 1024;
-
     private Routes() {}
 
     /** Returns the routes in matching order, with the most frequent first. */
@@ -51,10 +67,6 @@ public final class Routes {
                         RecoveryRoutes.all())
                 .flatMap(List::stream)
                 .toList();
-    }
-
-    public static int webSocketMessageBytesMax(ServerConfig config) {
-        return config.limits().bodyBytes() + MESSAGE_OVERHEAD_BYTES;
     }
 
     private static String openApi() {

@@ -1,0 +1,90 @@
+package io.peerlink.server.edge.web.routes.account;
+
+import com.google.gson.JsonObject;
+import io.peerlink.protocol.v1.GetProfileRequest;
+import io.peerlink.protocol.v1.GetProfileResponse;
+import io.peerlink.protocol.v1.Profile;
+import io.peerlink.protocol.v1.Request;
+import io.peerlink.protocol.v1.SearchPeersRequest;
+import io.peerlink.protocol.v1.SetProfile;
+import io.peerlink.server.edge.api.Operations;
+import io.peerlink.server.edge.web.http.Exchange;
+import io.peerlink.server.edge.web.http.Reply;
+import io.peerlink.server.edge.web.http.Route;
+import io.peerlink.server.edge.web.routes.common.Json;
+import io.peerlink.server.edge.web.routes.message.MessageRoutes;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+/** The routes for profiles and the peer directory. */
+public final class DirectoryRoutes {
+    private DirectoryRoutes() {}
+
+    public static List<Route> all() {
+        return List.of(
+                Route.of("GET /v1/peers", DirectoryRoutes::search).withQuery("prefix", "tag", "after", "limit"),
+                Route.of(
+                        "GET /v1/peers/{peer}/profile",
+                        exchange -> profile(exchange, exchange.path("peer"))
+                                .thenApply(found -> Reply.ok(entry(found.getPeer(), found.getProfile())))),
+                Route.of("GET /v1/me/profile", DirectoryRoutes::ownProfile),
+                Route.of("PUT /v1/me/profile", DirectoryRoutes::publish)
+                        .withFields("display_name", "description", "tags", "listed"),
+                Route.of(
+                        "DELETE /v1/me/profile",
+                        exchange -> MessageRoutes.submit(
+                                exchange, Request.newBuilder().setSetProfile(SetProfile.getDefaultInstance()))));
+    }
+
+    private static CompletableFuture<Reply> search(Exchange exchange) {
+        SearchPeersRequest request = SearchPeersRequest.newBuilder()
+                .setPrefix(exchange.query().text("prefix").orElse(""))
+                .setTag(exchange.query().text("tag").orElse(""))
+                .setAfter(exchange.query().text("after").orElse(""))
+                .setPageSize(exchange.query().pageSize())
+                .build();
+        return exchange.call(Operations.SEARCH_PEERS, request)
+                .thenApply(page -> Reply.ok(Json.page(
+                        "peers",
+                        Json.array(page.getPeersList(), found -> entry(found.getPeer(), found.getProfile())),
+                        page.getCursor())));
+    }
+
+    private static CompletableFuture<GetProfileResponse> profile(Exchange exchange, String peer) {
+        return exchange.call(
+                Operations.GET_PROFILE,
+                GetProfileRequest.newBuilder().setPeer(peer).build());
+    }
+
+    private static CompletableFuture<Reply> ownProfile(Exchange exchange) {
+        return profile(exchange, "")
+                .thenApply(own -> Reply.ok(Json.merge(
+                        entry(own.getPeer(), own.getProfile()),
+                        Json.object(
+                                "listed",
+                                own.hasProfile()
+                                        && (!own.getProfile().hasListed()
+                                                || own.getProfile().getListed()),
+                                "presence_hidden",
+                                own.getPresenceHidden()))));
+    }
+
+    private static CompletableFuture<Reply> publish(Exchange exchange) {
+        Profile.Builder profile = Profile.newBuilder()
+                .setDisplayName(exchange.fields().optionalText("display_name").orElse(""))
+                .setDescription(exchange.fields().optionalText("description").orElse(""))
+                .addAllTags(exchange.fields().texts("tags").orElse(List.of()));
+        exchange.fields().optionalFlag("listed").ifPresent(profile::setListed);
+        return MessageRoutes.submit(
+                exchange,
+                Request.newBuilder().setSetProfile(SetProfile.newBuilder().setProfile(profile)));
+    }
+
+    private static JsonObject entry(String peer, Profile profile) {
+        return Json.object(
+                "peer", peer,
+                "display_name", profile.getDisplayName(),
+                "description", profile.getDescription(),
+                "tags", Json.array(profile.getTagsList(), tag -> tag));
+    }
+}

@@ -1,0 +1,114 @@
+package io.peerlink.server.edge.web.routes.chat;
+
+import com.google.gson.JsonArray;
+import io.peerlink.protocol.v1.EditMessageRequest;
+import io.peerlink.protocol.v1.GetHistoryRequest;
+import io.peerlink.protocol.v1.ListChangesRequest;
+import io.peerlink.protocol.v1.Messages;
+import io.peerlink.protocol.v1.SetReactionRequest;
+import io.peerlink.server.edge.api.Operations;
+import io.peerlink.server.edge.protocol.ErrorMapper;
+import io.peerlink.server.edge.web.http.Exchange;
+import io.peerlink.server.edge.web.http.Problem;
+import io.peerlink.server.edge.web.http.Reply;
+import io.peerlink.server.edge.web.http.Route;
+import io.peerlink.server.edge.web.routes.common.Json;
+import io.peerlink.server.edge.web.routes.common.MessageJson;
+import io.peerlink.server.edge.web.routes.message.MessageRoutes;
+import io.peerlink.server.edge.web.routes.message.SendRequest;
+import io.peerlink.statemachine.Rejection;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+/** The routes for the history, its changes, edits and reactions. */
+public final class TimelineRoutes {
+    private static final String MESSAGES = " /v1/conversations/{name}/messages";
+
+    private TimelineRoutes() {}
+
+    public static List<Route> all() {
+        return List.of(
+                Route.of("GET" + MESSAGES, TimelineRoutes::history).withQuery("before", "after", "states", "limit"),
+                Route.of("GET" + MESSAGES + "/{n}", TimelineRoutes::message).withQuery("states"),
+                Route.of("PATCH" + MESSAGES + "/{n}", TimelineRoutes::edit).withRawBody(),
+                Route.of("PUT" + MESSAGES + "/{n}/reactions/{key}", exchange -> react(exchange, false)),
+                Route.of("DELETE" + MESSAGES + "/{n}/reactions/{key}", exchange -> react(exchange, true)),
+                Route.of("GET /v1/conversations/{name}/changes", TimelineRoutes::changes)
+                        .withQuery("since", "limit"));
+    }
+
+    private static GetHistoryRequest.Builder request(Exchange exchange) {
+        return GetHistoryRequest.newBuilder()
+                .setConversation(exchange.path("name"))
+                .setByName(true)
+                .setStates(exchange.query().flag("states"));
+    }
+
+    private static CompletableFuture<Reply> history(Exchange exchange) {
+        GetHistoryRequest.Builder request = request(exchange)
+                .setBeforeSequence(exchange.query().number("before").orElse(0L))
+                .setPageSize(exchange.query().pageSize());
+        exchange.query().position("after").ifPresent(request::setAfterSequence);
+        return exchange.call(Operations.GET_HISTORY, request.build())
+                .thenApply(page ->
+                        page(page.getMessagesList(), page.getMore(), page.getRevision(), page.getTrimmedUpTo()));
+    }
+
+    private static CompletableFuture<Reply> message(Exchange exchange) {
+        long sequence = MessageRoutes.sequence(exchange);
+        return exchange.call(
+                        Operations.GET_HISTORY,
+                        request(exchange)
+                                .setBeforeSequence(sequence + 1)
+                                .setPageSize(1)
+                                .build())
+                .thenApply(page -> page.getMessagesList().stream()
+                        .filter(message -> message.getFirstSequence() == sequence)
+                        .findFirst()
+                        .map(message -> Reply.ok(MessageJson.single(message)))
+                        .orElseThrow(() -> Problem.of(ErrorMapper.error(Rejection.UNKNOWN_MESSAGE))));
+    }
+
+    private static CompletableFuture<Reply> changes(Exchange exchange) {
+        ListChangesRequest request = ListChangesRequest.newBuilder()
+                .setConversation(exchange.path("name"))
+                .setSince(exchange.query().text("since").orElse(""))
+                .setPageSize(exchange.query().pageSize())
+                .build();
+        return exchange.call(Operations.LIST_CHANGES, request)
+                .thenApply(page ->
+                        page(page.getMessagesList(), page.getMore(), page.getRevision(), page.getTrimmedUpTo()));
+    }
+
+    private static Reply page(List<Messages> runs, boolean more, String revision, long trimmedUpTo) {
+        JsonArray messages = new JsonArray();
+        runs.forEach(run -> MessageJson.messages(run).forEach(messages::add));
+        return Reply.ok(Json.object(
+                "messages", messages, "more", more, "revision", Json.orNull(revision), "trimmed_up_to", trimmedUpTo));
+    }
+
+    private static CompletableFuture<Reply> edit(Exchange exchange) {
+        EditMessageRequest request = EditMessageRequest.newBuilder()
+                .setConversation(exchange.path("name"))
+                .setSequence(MessageRoutes.sequence(exchange))
+                .setBody(exchange.body())
+                .setContentType(SendRequest.contentType(exchange))
+                .build();
+        return exchange.callIdempotent(Operations.EDIT_MESSAGE, () -> request)
+                .thenApply(edited -> Reply.ok(Json.object(
+                        "id",
+                        MessageJson.id(edited.getConversation(), request.getSequence()),
+                        "edited_at",
+                        Json.time(edited.getEditedAtMs()))));
+    }
+
+    private static CompletableFuture<Reply> react(Exchange exchange, boolean remove) {
+        SetReactionRequest request = SetReactionRequest.newBuilder()
+                .setConversation(exchange.path("name"))
+                .setSequence(MessageRoutes.sequence(exchange))
+                .setKey(exchange.path("key"))
+                .setRemove(remove)
+                .build();
+        return exchange.callIdempotent(Operations.SET_REACTION, () -> request).thenApply(done -> Reply.NO_CONTENT);
+    }
+}

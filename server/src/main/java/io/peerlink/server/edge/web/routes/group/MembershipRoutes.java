@@ -1,0 +1,126 @@
+package io.peerlink.server.edge.web.routes.group;
+
+import com.google.gson.JsonObject;
+import io.peerlink.protocol.v1.ChangeGroup;
+import io.peerlink.protocol.v1.GroupRole;
+import io.peerlink.protocol.v1.JoinGroup;
+import io.peerlink.protocol.v1.LeaveGroup;
+import io.peerlink.protocol.v1.ListMembersRequest;
+import io.peerlink.protocol.v1.Member;
+import io.peerlink.protocol.v1.Request;
+import io.peerlink.server.edge.api.Operations;
+import io.peerlink.server.edge.web.http.Exchange;
+import io.peerlink.server.edge.web.http.Parameters;
+import io.peerlink.server.edge.web.http.Reply;
+import io.peerlink.server.edge.web.http.Route;
+import io.peerlink.server.edge.web.routes.common.Json;
+import io.peerlink.server.edge.web.routes.message.MessageRoutes;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.CompletableFuture;
+
+/** The routes for members, invitations, bans and deletion, which groups and queues have in common. */
+public final class MembershipRoutes {
+    private static final List<String> ROLES = List.of("reader", "member", "admin", "owner");
+
+    private final String kind;
+
+    private MembershipRoutes(String kind) {
+        this.kind = kind;
+    }
+
+    /** Returns the routes below {@code /v1/groups/{group}} or {@code /v1/queues/{queue}}, for the kind "group" or "queue". */
+    public static List<Route> of(String kind) {
+        return new MembershipRoutes(kind).all();
+    }
+
+    private List<Route> all() {
+        return List.of(
+                Route.of(
+                        operation("DELETE", ""),
+                        exchange -> change(
+                                exchange, ChangeGroup.newBuilder().setDelete(ChangeGroup.Delete.getDefaultInstance()))),
+                Route.of(
+                        operation("POST", "/join"),
+                        exchange -> MessageRoutes.submit(
+                                exchange,
+                                Request.newBuilder()
+                                        .setJoinGroup(JoinGroup.newBuilder().setGroup(exchange.path(kind))))),
+                Route.of(
+                        operation("POST", "/leave"),
+                        exchange -> MessageRoutes.submit(
+                                exchange,
+                                Request.newBuilder()
+                                        .setLeaveGroup(LeaveGroup.newBuilder().setGroup(exchange.path(kind))))),
+                Route.of(operation("GET", "/members"), this::members).withQuery("after", "limit"),
+                Route.of(operation("PUT", "/members/{peer}"), this::setRole).withFields("role", "hand_over"),
+                Route.of(operation("DELETE", "/members/{peer}"), exchange -> remove(exchange, false)),
+                Route.of(
+                        operation("PUT", "/invitations/{peer}"),
+                        exchange ->
+                                change(exchange, forPeer(exchange).setInvite(ChangeGroup.Invite.getDefaultInstance()))),
+                Route.of(operation("PUT", "/bans/{peer}"), exchange -> remove(exchange, true)),
+                Route.of(
+                        operation("DELETE", "/bans/{peer}"),
+                        exchange ->
+                                change(exchange, forPeer(exchange).setUnban(ChangeGroup.Unban.getDefaultInstance()))));
+    }
+
+    private String operation(String method, String subpath) {
+        return method + " /v1/" + kind + "s/{" + kind + "}" + subpath;
+    }
+
+    public static GroupRole role(String text) {
+        return GroupRole.valueOf(Parameters.parseChoice("role", text, ROLES).toUpperCase(Locale.ROOT));
+    }
+
+    private CompletableFuture<Reply> setRole(Exchange exchange) {
+        return change(
+                exchange,
+                forPeer(exchange)
+                        .setSetRole(ChangeGroup.SetRole.newBuilder()
+                                .setRole(role(exchange.fields().text("role")))
+                                .setHandOver(exchange.fields().flag("hand_over"))));
+    }
+
+    private CompletableFuture<Reply> remove(Exchange exchange, boolean ban) {
+        return change(
+                exchange,
+                forPeer(exchange).setRemove(ChangeGroup.Remove.newBuilder().setBan(ban)));
+    }
+
+    private static ChangeGroup.Builder forPeer(Exchange exchange) {
+        return ChangeGroup.newBuilder().setPeer(exchange.path("peer"));
+    }
+
+    private CompletableFuture<Reply> change(Exchange exchange, ChangeGroup.Builder change) {
+        return MessageRoutes.submit(
+                exchange, Request.newBuilder().setChangeGroup(change.setGroup(exchange.path(kind))));
+    }
+
+    private CompletableFuture<Reply> members(Exchange exchange) {
+        ListMembersRequest request = ListMembersRequest.newBuilder()
+                .setGroup(exchange.path(kind))
+                .setAfterPeer(exchange.query().text("after").orElse(""))
+                .setPageSize(exchange.query().pageSize())
+                .build();
+        return exchange.call(Operations.LIST_MEMBERS, request)
+                .thenApply(page -> Reply.ok(Json.object(
+                        "members",
+                        Json.array(page.getMembersList(), MembershipRoutes::member),
+                        "more",
+                        page.getMore())));
+    }
+
+    private static JsonObject member(Member member) {
+        return Json.object(
+                "peer",
+                member.getPeer(),
+                "display_name",
+                member.getDisplayName(),
+                "since",
+                Json.time(member.getSinceMs()),
+                "role",
+                Json.lowerCase(member.getRole()));
+    }
+}
