@@ -12,6 +12,7 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.ConsoleAppender;
 import ch.qos.logback.core.encoder.Encoder;
 import ch.qos.logback.core.spi.ContextAwareBase;
+import io.peerlink.server.logging.LeaderChangeFilter;
 import io.peerlink.server.logging.RateLimitedAppender;
 import io.peerlink.text.UserText;
 import java.io.IOException;
@@ -58,6 +59,7 @@ public final class RouterLogging extends ContextAwareBase implements Configurato
             warnings.start();
             output.addFilter(warnings);
         }
+        output.addFilter(new LeaderChangeFilter());
         output.start();
         context.getLogger(Logger.ROOT_LOGGER_NAME).addAppender(output);
         setLevels(context, Path.of(levels));

@@ -22,6 +22,7 @@ public final class ClusterEventLog implements Runnable {
     private final Supplier<List<String>> unreachable;
     private List<Member> members = List.of();
     private List<String> silent = List.of();
+    private List<String> suspected = List.of();
     private long leaderTerm = -1;
     private long leaderlessPolls;
     private boolean waitsToJoin;
@@ -77,7 +78,10 @@ public final class ClusterEventLog implements Runnable {
 
     private void logReachability(RouterStatus now) {
         List<String> before = silent;
-        silent = unreachable.get();
+        // A new leader has not heard from anyone yet, so a member must be silent in two polls.
+        List<String> unanswered = unreachable.get();
+        silent = unanswered.stream().filter(suspected::contains).toList();
+        suspected = unanswered;
         silent.stream()
                 .filter(id -> !before.contains(id))
                 .forEach(id -> LOGGER.warn("{} does not respond to the leader", id));

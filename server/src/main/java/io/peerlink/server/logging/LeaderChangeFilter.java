@@ -1,0 +1,26 @@
+package io.peerlink.server.logging;
+
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.filter.Filter;
+import ch.qos.logback.core.spi.FilterReply;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Treats Ratis' warnings about a former leader's appends as informational. After every change of the leader, also a planned one, followers
+ * refuse the appends that were in flight and see their streams cancelled. The same loggers also report real faults.
+ */
+public final class LeaderChangeFilter extends Filter<ILoggingEvent> {
+    @Override
+    public FilterReply decide(ILoggingEvent event) {
+        if (!event.getLevel().equals(Level.WARN)
+                || !event.getLoggerName().startsWith("org.apache.ratis.")
+                || LoggerFactory.getLogger(event.getLoggerName()).isInfoEnabled()) {
+            return FilterReply.NEUTRAL;
+        }
+        String line = String.valueOf(event.getFormattedMessage());
+        boolean earlierTerm = line.contains("Failed to recognize") && line.contains("< currentTerm");
+        boolean cancelled = line.contains("APPEND_ENTRIES onError") && line.contains("CANCELLED");
+        return earlierTerm || cancelled ? FilterReply.DENY : FilterReply.NEUTRAL;
+    }
+}
