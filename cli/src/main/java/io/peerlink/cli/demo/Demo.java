@@ -9,6 +9,7 @@ import io.peerlink.client.PeerLinkClient;
 import io.peerlink.client.Receipt;
 import io.peerlink.client.SendReceipt;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
@@ -36,7 +37,7 @@ final class Demo {
     /** Runs the demo. Returns true if every acknowledged message arrived once and in order. */
     boolean run() throws InterruptedException {
         narrator.scene("Three routers");
-        narrator.say("Each one a process of its own; together they keep one log, on disk at a majority before Sent.");
+        narrator.say("Each router is a separate process. A message is Sent once two of them have it on disk.");
         long start = System.nanoTime();
         cluster.start();
         LocalRouter leader = cluster.awaitLeader(START_LIMIT);
@@ -50,7 +51,7 @@ final class Demo {
             awayAndBack(alice, bob);
             group(alice, bob, carol);
             senderAway(alice, bob);
-            killTheLeader(alice, bob);
+            killTheLeader(alice, bob, carol);
             return summary(alice);
         }
     }
@@ -72,7 +73,7 @@ final class Demo {
     }
 
     private void directMessage(DemoPeer alice, DemoPeer bob) throws InterruptedException {
-        narrator.scene("A message, and the truth about it");
+        narrator.scene("Delivery and read receipts");
         SendReceipt sent = send(alice, "bob", "Hello Bob!");
         showNext("bob", bobsScreen);
         DemoPeer.await("Delivered", () -> alice.hasReceipt(Receipt.Kind.DELIVERED, "bob", sent.id()));
@@ -84,14 +85,14 @@ final class Demo {
     }
 
     private void awayAndBack(DemoPeer alice, DemoPeer bob) throws InterruptedException {
-        narrator.scene("Bob closes his laptop");
+        narrator.scene("The recipient is offline");
         bob.leave();
         SendReceipt first = send(alice, "bob", "Are you there?");
         SendReceipt second = send(alice, "bob", "Never mind, it will wait for you.");
         PeerLinkClient client = alice.client();
-        narrator.say("Waiting for bob: "
-                + client.pending(Optional.of("bob")).join().count() + " messages, kept by the routers.");
-        narrator.say("Bob is back:");
+        narrator.say(
+                "The routers hold " + client.pending(Optional.of("bob")).join().count() + " messages for bob.");
+        narrator.say("Bob reconnects:");
         bob.reconnect();
         showNext("bob", bobsScreen);
         showNext("bob", bobsScreen);
@@ -103,7 +104,7 @@ final class Demo {
     }
 
     private void group(DemoPeer alice, DemoPeer bob, DemoPeer carol) throws InterruptedException {
-        narrator.scene("A group, and one receipt per member");
+        narrator.scene("A group message");
         narrator.does("alice", "CREATE_GROUP team");
         alice.client().createGroup("team").join();
         narrator.does("bob", "JOIN_GROUP team");
@@ -121,26 +122,35 @@ final class Demo {
     }
 
     private void senderAway(DemoPeer alice, DemoPeer bob) throws InterruptedException {
-        narrator.scene("The sender is away when it happens");
+        narrator.scene("The sender is offline");
         bob.leave();
         SendReceipt sent = send(alice, "bob", "Tell me when you get this.");
-        narrator.say("Alice leaves too. Then bob comes back and reads:");
+        narrator.say("Alice disconnects. Then bob connects and receives the message:");
         alice.leave();
         bob.reconnect();
         showNext("bob", bobsScreen);
-        narrator.say("Alice returns; the receipt has waited for her:");
+        narrator.say("Alice reconnects and gets the stored receipt:");
         alice.reconnect();
         DemoPeer.await("the receipt", () -> alice.hasReceipt(Receipt.Kind.DELIVERED, "bob", sent.id()));
         narrator.sees("alice", "Delivered to bob");
     }
 
-    private void killTheLeader(DemoPeer alice, DemoPeer bob) throws InterruptedException {
-        narrator.scene("SIGKILL to the leader, in the middle of " + STREAM_MESSAGES + " messages");
+    private void killTheLeader(DemoPeer alice, DemoPeer bob, DemoPeer carol) throws InterruptedException {
+        narrator.scene("The leader is killed while alice sends " + STREAM_MESSAGES + " messages");
         DemoPeer.await(
                 "all three routers to be ready",
                 () -> cluster.routers().stream().allMatch(cluster::canElect));
         streaming = true;
         LocalRouter victim = cluster.leader().orElseThrow();
+        List<LocalRouter> followers = cluster.routers().stream()
+                .filter(router -> !router.equals(victim))
+                .toList();
+        alice.moveTo(followers.get(0).clientAddress());
+        bob.moveTo(followers.get(1).clientAddress());
+        carol.moveTo(victim.clientAddress());
+        narrator.say(String.format(
+                "Alice is connected to %s, bob to %s, and carol to the leader %s.",
+                followers.get(0).id(), followers.get(1).id(), victim.id()));
         Queue<CompletableFuture<?>> sends = new ConcurrentLinkedQueue<>();
         for (int number = 0; number < STREAM_MESSAGES; number++) {
             int each = number;
@@ -154,7 +164,7 @@ final class Demo {
             }
             Thread.sleep(PACE_MS);
         }
-        narrator.say("The senders and receivers did nothing about it; their clients continued on the other routers.");
+
         CompletableFuture.allOf(sends.toArray(new CompletableFuture<?>[0])).join();
         LocalRouter successor = cluster.awaitLeader(START_LIMIT);
         narrator.say(String.format(
@@ -162,6 +172,13 @@ final class Demo {
                 successor.id(), ledger.longestGapMs()));
         DemoPeer.await("all messages at bob", () -> ledger.presentedCount() >= ledger.acknowledgedCount());
         bob.client().drain(START_LIMIT);
+        send(alice, "carol", "Are you still there?");
+        showNext("carol", carolsScreen);
+        for (DemoPeer peer : List.of(alice, bob, carol)) {
+            narrator.fact(
+                    peer.client().name(),
+                    peer.disconnections() == 0 ? "stayed connected" : "reconnected automatically");
+        }
     }
 
     private boolean summary(DemoPeer alice) throws InterruptedException {
@@ -169,12 +186,12 @@ final class Demo {
         long lost = ledger.lost();
         long doubled = ledger.doubled();
         long outOfOrder = ledger.outOfOrder();
-        narrator.scene("The count");
-        narrator.fact("acknowledged (Sent) across the kill", String.valueOf(ledger.acknowledgedCount()));
-        narrator.fact("presented to bob", String.valueOf(ledger.presentedCount()));
-        narrator.fact("receipts Delivered at alice", String.valueOf(delivered));
+        narrator.scene("Results");
+        narrator.fact("sent by alice and acknowledged", String.valueOf(ledger.acknowledgedCount()));
+        narrator.fact("received by bob", String.valueOf(ledger.presentedCount()));
+        narrator.fact("delivery receipts for alice", String.valueOf(delivered));
         narrator.fact("lost", String.valueOf(lost));
-        narrator.fact("doubled", String.valueOf(doubled));
+        narrator.fact("duplicated", String.valueOf(doubled));
         narrator.fact("out of order", String.valueOf(outOfOrder));
         narrator.fact("longest pause between acknowledgements", ledger.longestGapMs() + " ms");
         boolean good = lost == 0
@@ -184,10 +201,10 @@ final class Demo {
                 && delivered == STREAM_MESSAGES;
         narrator.say("");
         if (good) {
-            narrator.say("Nothing acknowledged was lost, nothing was shown twice, everything kept its order.");
-            narrator.say("Your turn: bin/cluster start, then bin/peerlink shell --id yourname");
+            narrator.say("Bob received every acknowledged message once and in order.");
+            narrator.say("To try it yourself, run bin/cluster start, then bin/peerlink shell --id yourname");
         } else {
-            narrator.warn("The promise was broken. This is a bug: please report it with the logs.");
+            narrator.warn("The counts do not match. This is a bug; please report it with the logs.");
         }
         return good;
     }

@@ -1,6 +1,7 @@
 package io.peerlink.cli.demo;
 
 import io.peerlink.cli.local.Polling;
+import io.peerlink.client.ConnectionEvent;
 import io.peerlink.client.IncomingMessage;
 import io.peerlink.client.PeerLinkClient;
 import io.peerlink.client.Receipt;
@@ -9,6 +10,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
@@ -17,9 +19,11 @@ final class DemoPeer implements AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     private final Identity identity;
-    private final List<String> servers;
+
     private final Consumer<IncomingMessage> onMessage;
     private final Queue<Receipt> receipts = new ConcurrentLinkedQueue<>();
+    private final AtomicInteger disconnections = new AtomicInteger();
+    private List<String> servers;
     private PeerLinkClient client;
 
     /**
@@ -38,6 +42,11 @@ final class DemoPeer implements AutoCloseable {
                 .identity(identity)
                 .connectTimeout(TIMEOUT)
                 .agent("peerlink-demo")
+                .connectionListener(event -> {
+                    if (event instanceof ConnectionEvent.Lost) {
+                        disconnections.incrementAndGet();
+                    }
+                })
                 .build()
                 .connect();
         attaching.onReceipt(receipts::add);
@@ -64,6 +73,19 @@ final class DemoPeer implements AutoCloseable {
     /** Reconnects with the same key. */
     void reconnect() {
         client = attach();
+    }
+
+    /** Reconnects to this router. */
+    void moveTo(String address) {
+        leave();
+        servers = List.of(address);
+        reconnect();
+        disconnections.set(0);
+    }
+
+    /** Returns how often the peer has lost its connection since {@link #moveTo}. */
+    int disconnections() {
+        return disconnections.get();
     }
 
     /** Waits for a condition, and throws after a timeout. */

@@ -290,6 +290,9 @@ final class ShellIT {
     void demoDeliversEveryMessageOnceAndInOrder() {
         try (ShellProcess demo = peerlink("demo")) {
             assertThat(demo.end()).as(String.join("\n", demo.output())).isEqualTo(OK);
+            assertThat(demo.output())
+                    .anyMatch(line -> line.matches(" +bob +stayed connected"))
+                    .anyMatch(line -> line.matches(" +carol +reconnected automatically"));
         }
     }
 }
