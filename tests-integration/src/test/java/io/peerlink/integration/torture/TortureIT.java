@@ -43,7 +43,9 @@ final class TortureIT {
             "overtaking-connections",
             "lost-answers",
             "clock-jump",
-            "cut-links");
+            "cut-links",
+            "kill-any",
+            "pause-any");
 
     @Test
     @Execution(ExecutionMode.CONCURRENT)
@@ -53,7 +55,7 @@ final class TortureIT {
                 TIME, Long.getLong("torture.seed", System.currentTimeMillis() % 1_000_000), FAULTS, Optional.empty());
         assertThat(trial.verdict().line())
                 .matches("acknowledged [0-9]+, lost 0, doubled 0, out of order 0, untruthful receipts 0, diverged 0,"
-                        + " faults [0-9]+ in [0-9]+ kinds, longest gap [0-9]+ ms");
+                        + " faults [0-9]+ in [0-9]+ kinds, longest gap [0-9]+ ms.*");
         trial.deleteFiles();
     }
 

@@ -162,7 +162,7 @@ public final class Checker {
         }
         String line = String.format(
                 "acknowledged %d, lost %d, doubled %d, out of order %d, untruthful receipts %d, diverged %d,"
-                        + " faults %d in %d kinds, longest gap %d ms",
+                        + " faults %d in %d kinds, longest gap %s",
                 gap.acknowledged(),
                 columns.get(Invariant.Column.LOST),
                 columns.get(Invariant.Column.DOUBLED),
@@ -171,7 +171,7 @@ public final class Checker {
                 columns.get(Invariant.Column.DIVERGED),
                 faults.count(),
                 faults.kinds(),
-                gap.longestMillis());
+                gap.longest());
         return new Verdict(
                 ledger.events(),
                 gap.acknowledged(),

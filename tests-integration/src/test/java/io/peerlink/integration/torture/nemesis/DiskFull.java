@@ -138,4 +138,9 @@ final class DiskFull implements Fault {
                 .filter(info -> info.leader().isPresent())
                 .isPresent();
     }
+
+    @Override
+    public boolean allowsOverlap() {
+        return false;
+    }
 }

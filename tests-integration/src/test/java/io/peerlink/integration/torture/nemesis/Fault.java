@@ -7,7 +7,7 @@ import java.util.Random;
 
 /**
  * One kind of fault. The nemesis calls {@link #inject}, polls {@link #verify}, waits for {@link #hold} and calls {@link #heal}. The cluster
- * must then be available again. Faults run one at a time on one thread, so an implementation may keep its victim in a field.
+ * must then be available again. A fault never overlaps itself, so an implementation may keep its victim in a field.
  */
 public interface Fault {
     /** Returns the name used in {@code --faults}. */
@@ -31,6 +31,11 @@ public interface Fault {
 
     /** Returns the fault's duration. */
     Duration hold(Random random);
+
+    /** Returns false if a router can exit by itself during this fault, so that a second fault cannot rely on its victim. */
+    default boolean allowsOverlap() {
+        return true;
+    }
 
     /** Ends the fault. */
     void heal(Stage stage);

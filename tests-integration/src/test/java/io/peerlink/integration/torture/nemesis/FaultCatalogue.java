@@ -44,7 +44,12 @@ public final class FaultCatalogue {
             new ClockJump(),
             new ProxyFault(Effect.LOST_ANSWERS),
             new PauseClient(),
-            new CutLinks());
+            new CutLinks(),
+            new KillRouters(Victims.ANY),
+            new PauseRouter(Victims.ANY));
+
+    /** The faults that can begin and end while the cluster is unavailable. */
+    static final Set<String> OVERLAPPING = Set.of("kill-any", "pause-any");
 
     private FaultCatalogue() {}
 

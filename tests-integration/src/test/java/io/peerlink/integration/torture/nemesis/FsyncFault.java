@@ -123,4 +123,9 @@ final class FsyncFault implements Fault {
             victim.start();
         }
     }
+
+    @Override
+    public boolean allowsOverlap() {
+        return effect == Effect.SLOW;
+    }
 }

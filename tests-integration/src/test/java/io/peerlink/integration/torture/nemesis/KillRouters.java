@@ -80,6 +80,14 @@ final class KillRouters implements Fault {
             List<LocalRouter> pick(Stage stage, Random random) {
                 return stage.cluster().routers();
             }
+        },
+        /** Needs no leader, so it works during another fault. */
+        ANY {
+            @Override
+            List<LocalRouter> pick(Stage stage, Random random) {
+                List<LocalRouter> active = stage.activeRouters();
+                return List.of(active.get(random.nextInt(active.size())));
+            }
         };
 
         abstract List<LocalRouter> pick(Stage stage, Random random);

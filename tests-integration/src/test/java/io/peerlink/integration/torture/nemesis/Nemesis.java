@@ -9,8 +9,12 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
+import java.util.stream.Collectors;
 
-/** Injects faults one at a time until the run ends. Every kind occurs once before any is repeated. */
+/**
+ * Injects faults until the run ends. Every kind occurs once before any is repeated. While a fault lasts, each of the run's
+ * {@linkplain FaultCatalogue#OVERLAPPING overlapping} kinds may strike too.
+ */
 public final class Nemesis {
     private static final Duration VERIFY_LIMIT = Duration.ofSeconds(40);
     private static final int CALM_MS_MIN = 300;
@@ -52,26 +56,42 @@ public final class Nemesis {
                 deck.addAll(faults);
                 Collections.shuffle(deck, random);
             }
-            runFault(deck.remove(deck.size() - 1));
+            stage.checkAlive();
+            long start = System.nanoTime();
+            List<Fault> active = new ArrayList<>();
+            runFault(deck.remove(deck.size() - 1), active);
+            stage.restoreCluster();
+            System.out.printf(
+                    "fault %s: %d ms%n",
+                    active.stream().map(Fault::name).collect(Collectors.joining(" + ")),
+                    (System.nanoTime() - start) / 1_000_000);
         }
     }
 
-    private void runFault(Fault fault) {
-        stage.checkAlive();
+    private void runFault(Fault fault, List<Fault> active) {
+        active.add(fault);
         int number = FaultCatalogue.number(fault);
         write(Kind.FAULT, number);
-        long start = System.nanoTime();
         fault.inject(stage, random);
         if (!Waiting.isMetWithin(VERIFY_LIMIT, () -> fault.verify(stage))) {
             fault.heal(stage);
             throw new Waiting.WaitTimeoutException("fault " + fault.name() + " shows its effect", VERIFY_LIMIT);
         }
         write(Kind.VERIFIED, number);
-        Waiting.pass(fault.hold(random));
+        Duration hold = fault.hold(random);
+        Waiting.pass(hold);
+        List<Fault> further = faults.stream()
+                .filter(other -> FaultCatalogue.OVERLAPPING.contains(other.name()) && !active.contains(other))
+                .toList();
+        if (!further.isEmpty()
+                && random.nextBoolean()
+                && !hold.isZero()
+                && fault.allowsOverlap()
+                && !stage.activeRouters().isEmpty()) {
+            runFault(further.get(random.nextInt(further.size())), active);
+        }
         fault.heal(stage);
         write(Kind.HEAL, number);
-        stage.restoreCluster();
-        System.out.printf("fault %s: %d ms%n", fault.name(), (System.nanoTime() - start) / 1_000_000);
     }
 
     private void write(Kind kind, int number) {

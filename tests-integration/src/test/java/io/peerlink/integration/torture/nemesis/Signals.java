@@ -30,7 +30,8 @@ final class Signals {
         try {
             String stat = Files.readString(Path.of("/proc", String.valueOf(pid), "stat"));
             // The state follows the command name, which is in parentheses and may contain any character.
-            return stat.startsWith(" T", stat.lastIndexOf(')') + 1);
+            // It is in lower case under strace.
+            return stat.regionMatches(true, stat.lastIndexOf(')') + 1, " T", 0, 2);
         } catch (IOException e) {
             return false;
         }

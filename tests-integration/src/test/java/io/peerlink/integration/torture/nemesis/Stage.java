@@ -41,6 +41,13 @@ public record Stage(LocalCluster cluster, ClientProcesses clients, Environment g
         return cluster.routers().size() == 1 ? Optional.of("a single router has no follower") : Optional.empty();
     }
 
+    /** The routers that are neither down nor paused. */
+    List<LocalRouter> activeRouters() {
+        return cluster.routers().stream()
+                .filter(router -> router.isRunning() && !Signals.isStopped(router.pid()))
+                .toList();
+    }
+
     LocalRouter anyRouter(Random random) {
         return cluster.routers().get(random.nextInt(cluster.routers().size()));
     }
