@@ -173,7 +173,7 @@ public enum ErrorCode {
     RECIPIENT_LEFT,
     /** The message's time to live ended before delivery. */
     MESSAGE_EXPIRED,
-    /** A key file is missing, corrupt, or readable by other users. */
+    /** A key file is missing, corrupt, or readable by every user. */
     BAD_IDENTITY,
     /** The calling thread was interrupted while waiting. */
     INTERRUPTED,

@@ -55,7 +55,7 @@ final class EncryptionKey {
      * Loads {@code <directory>/keys/<name>.<tag of the identity key>.hpke.json}, generating the key if the file does not exist. The peer's
      * files with another tag or without a tag hold former keys.
      *
-     * @throws io.peerlink.client.PeerLinkException BAD_IDENTITY if a key file is corrupt, is readable by other users, or cannot be written
+     * @throws io.peerlink.client.PeerLinkException BAD_IDENTITY if a key file is corrupt, is readable by every user, or cannot be written
      */
     static EncryptionKey loadOrCreate(Path directory, Identity identity) {
         Path file = directory.resolve("keys").resolve(identity.name() + "." + tag(identity) + SUFFIX);

@@ -66,7 +66,7 @@ public final class Identity {
     /**
      * Loads an identity from {@code <directory>/keys/<name>.pem}.
      *
-     * @throws PeerLinkException BAD_IDENTITY if the file is missing, corrupt, or readable by other users
+     * @throws PeerLinkException BAD_IDENTITY if the file is missing, corrupt, or readable by every user
      */
     public static Identity load(Path directory, String name) {
         return KeyFile.read(KeyFile.path(directory, checkedName(name)), checkedName(name));

@@ -33,24 +33,23 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SecretFile {
     private static final Set<PosixFilePermission> OWNER_ONLY = PosixFilePermissions.fromString("rw-------");
-    private static final Set<PosixFilePermission> OTHERS = EnumSet.of(
-            PosixFilePermission.GROUP_READ,
-            PosixFilePermission.GROUP_WRITE,
-            PosixFilePermission.OTHERS_READ,
-            PosixFilePermission.OTHERS_WRITE);
+    private static final Set<PosixFilePermission> OTHERS =
+            EnumSet.of(PosixFilePermission.OTHERS_READ, PosixFilePermission.OTHERS_WRITE);
 
     private SecretFile() {}
 
     /**
-     * Returns the contents of a key file.
+     * Returns the contents of a key file. Group access is allowed, because Kubernetes uses it to give a pod its volumes.
      *
-     * @throws PeerLinkException BAD_IDENTITY if the file is missing, or other users can read or write it
+     * @throws PeerLinkException BAD_IDENTITY if the file is missing, or every user can read or write it
      */
     public static String read(Path file) {
         try {
             if (posix(file) && !Collections.disjoint(Files.getPosixFilePermissions(file), OTHERS)) {
                 throw bad(
-                        "the key file " + file + " is readable or writable by other users", "chmod 600 " + file, null);
+                        "the key file " + file + " is readable or writable by every user",
+                        "chmod 600 " + file + " (for a Kubernetes Secret, set defaultMode: 0440 and an fsGroup)",
+                        null);
             }
             UserText text = UserText.decode(Files.readAllBytes(file));
             if (text.malformedLine().isPresent()) {

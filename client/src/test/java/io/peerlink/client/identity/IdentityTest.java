@@ -59,10 +59,22 @@ class IdentityTest {
         }
     }
 
-    @Test
-    void refusesAKeyFileThatOthersCanRead() throws IOException {
+    @ParameterizedTest
+    @ValueSource(strings = {"r--r-----", "rw-rw----"})
+    void readsAKeyAsKubernetesMountsIt(String mode) throws IOException {
+        Identity created = Identity.loadOrCreate(directory, "alice");
+        Path data = Files.createDirectory(keyFile().resolveSibling("..data"));
+        Files.createSymbolicLink(keyFile(), Files.move(keyFile(), data.resolve("alice.pem")));
+        Files.setPosixFilePermissions(keyFile(), PosixFilePermissions.fromString(mode));
+
+        assertThat(Identity.loadOrCreate(directory, "alice").publicKey()).isEqualTo(created.publicKey());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"rw-r--r--", "rw-----w-"})
+    void refusesAKeyFileThatEveryUserCanAccess(String mode) throws IOException {
         Identity.loadOrCreate(directory, "alice");
-        Files.setPosixFilePermissions(keyFile(), PosixFilePermissions.fromString("rw-r-----"));
+        Files.setPosixFilePermissions(keyFile(), PosixFilePermissions.fromString(mode));
 
         assertThatThrownBy(() -> Identity.load(directory, "alice"))
                 .isInstanceOfSatisfying(PeerLinkException.class, e -> {
