@@ -127,7 +127,7 @@ final class ConfigMainTest {
         assertThat(problems())
                 .singleElement()
                 .asString()
-                .contains("peerlink.tls.key", "contains no PKCS#8 RSA or EC key");
+                .contains("peerlink.tls.key", "contains no unencrypted RSA or EC key");
     }
 
     @Test

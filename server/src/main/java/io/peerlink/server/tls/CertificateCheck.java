@@ -103,7 +103,7 @@ public final class CertificateCheck {
             FilePermissions.exposure(file).ifPresent(fault -> report(key, file, fault));
             return Optional.of(Credentials.key(Credentials.text(file), file));
         } catch (IOException | GeneralSecurityException e) {
-            report(key, file, "contains no PKCS#8 RSA or EC key");
+            report(key, file, PemKeys.NO_KEY);
             return Optional.empty();
         }
     }

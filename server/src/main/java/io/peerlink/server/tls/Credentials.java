@@ -151,11 +151,11 @@ public final class Credentials {
         return found;
     }
 
-    static PrivateKey key(String pem, Path file) throws IOException, GeneralSecurityException {
+    static PrivateKey key(String pem, Path file) throws GeneralSecurityException {
         try {
-            return CertificateUtils.getPrivateKey(stream(pem));
-        } catch (IllegalArgumentException | InvalidKeySpecException e) {
-            throw new InvalidKeySpecException(file + " contains no PKCS#8 RSA or EC key", e);
+            return PemKeys.parse(pem);
+        } catch (InvalidKeySpecException e) {
+            throw new InvalidKeySpecException(file + " " + PemKeys.NO_KEY, e);
         }
     }
 

@@ -12,7 +12,11 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.GeneralSecurityException;
+import java.security.KeyPair;
+import java.security.KeyPairGenerator;
+import java.security.Signature;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -41,6 +45,27 @@ final class CredentialsTest {
     private static BigInteger serial(Credentials credentials) {
         String alias = credentials.identity().chooseEngineServerAlias("EC", null, null);
         return credentials.identity().getCertificateChain(alias)[0].getSerialNumber();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"RSA,2048,SHA256withRSA", "EC,256,SHA256withECDSA", "EC,521,SHA256withECDSA"})
+    void readsPkcs1AndSec1KeysUnlessTruncated(String algorithm, int bits, String scheme) throws Exception {
+        KeyPairGenerator generator = KeyPairGenerator.getInstance(algorithm);
+        generator.initialize(bits);
+        KeyPair pair = generator.generateKeyPair();
+
+        Signature signature = Signature.getInstance(scheme);
+        signature.initSign(Credentials.key(TraditionalKeys.pem(pair.getPrivate()), files.key()));
+        byte[] signed = signature.sign();
+        signature.initVerify(pair.getPublic());
+        assertThat(signature.verify(signed)).isTrue();
+
+        byte[] der = TraditionalKeys.der(pair.getPrivate());
+        for (int length : new int[] {0, 1, 2, 5, der.length / 2, der.length - 1}) {
+            String truncated = TraditionalKeys.pem(algorithm, Arrays.copyOf(der, length));
+            assertThatThrownBy(() -> Credentials.key(truncated, files.key()))
+                    .hasMessageContaining("no unencrypted RSA or EC key");
+        }
     }
 
     @Test
