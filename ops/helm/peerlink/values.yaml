@@ -6,6 +6,21 @@ image:
   pullPolicy: IfNotPresent
   pullSecrets: []
 
+# For a parent chart's condition. This chart ignores it.
+enabled: true
+
+# "stopped" runs no pods and keeps the volumes. "maintenance" runs pods without routers, in which you can restore a backup.
+# After a change between "running" and "maintenance", delete all pods: a rolling update would wait for the first to become ready.
+state: running
+
+# With "OnDelete", an upgrade stops no pod. Delete one at a time yourself, while all others are ready.
+# To set it in the first upgrade from the chart of 0.3.0, Helm 4 needs --server-side=false.
+updateStrategy: RollingUpdate
+
+# Lets the upgrade to this Helm revision proceed although it could stop a majority. The refusal gives the number.
+# Later upgrades are checked again, even with --reuse-values.
+forceRevision: 0
+
 # The number of voters: 1, 3, 5 or 7. Changing it later also needs "peerlink cluster add" or "remove".
 replicas: 3
 
@@ -29,21 +44,27 @@ tls:
   # Required. A Secret with router.pem, router.key, ca.pem, raft.pem, raft.key and raft-ca.pem, as "peerlink tls init" writes them.
   # Both certificates must name every pod.
   secretName: ""
+  # If set, both Secrets have tls.crt, tls.key and ca.crt instead, as cert-manager writes them. This one is for the Raft port.
+  # It needs the usages "server auth" and "client auth", and a CA that signs nothing else.
+  raftSecretName: ""
 
 operators:
   # Required. A Secret whose key operators.conf has the lines that "peerlink operator init" prints.
   secretName: ""
 
 # More settings in HOCON, inside peerlink { }. See conf/peerlink.conf. A change restarts the routers one at a time.
+# The text is visible in an annotation of each pod.
 config: ""
 
 persistence:
+  # To change it later, see "Volumes" in docs/kubernetes.md.
   size: 20Gi
   # Default: the cluster's default class. Its fsync time determines the send latency.
   storageClassName: ""
 
 backups:
   # A ReadWriteMany claim that uid 10001 can write. If empty, the routers take no backups.
+  # No pod can start while this volume is unavailable. To avoid that, run "peerlink cluster backup" from a CronJob instead.
   existingClaim: ""
   interval: 1d
   offset: 0s
@@ -54,15 +75,19 @@ service:
   type: ClusterIP
   annotations: {}
 
-# A router can use 1.5 GB with the default JVM options. A CPU limit would lengthen pauses and cause elections.
+# A router is sized for 1.5 GB, and the limit adds headroom for network buffers. A higher limit does not enlarge the heap: set memory,
+# or -Xmx in javaOptions. A CPU limit would lengthen pauses and cause elections.
 resources:
   requests: {cpu: "1", memory: 1536Mi}
-  limits: {memory: 1536Mi}
+  limits: {memory: 2Gi}
 
-# PEERLINK_MEMORY, such as 3Gi, for routers with thousands of sessions. Set the same amount in resources.
+# PEERLINK_MEMORY, such as 3Gi, for routers with thousands of sessions. Request as much in resources, with a limit a third higher.
 memory: ""
 
-# At least shutdown.drain plus 30 s.
+# How long a deleted pod keeps serving before SIGTERM, so that Services and load balancers can remove it first.
+preStopSeconds: 5
+
+# The time from SIGTERM to SIGKILL: at least shutdown.drain plus 30 s. The pod's grace period is this plus preStopSeconds.
 terminationGracePeriodSeconds: 60
 
 # More options for the routers' JVM.
@@ -78,6 +103,11 @@ tolerations: []
 topologySpreadConstraints: []
 priorityClassName: ""
 podAnnotations: {}
+podLabels: {}
+
+# Replaces the pods' security context, which sets the user, group and fsGroup 10001. OpenShift assigns those itself, so there use
+# {runAsNonRoot: true, seccompProfile: {type: RuntimeDefault}}.
+podSecurityContext: {}
 
 # For example, to mount the secret-file of a JWT issuer.
 extraVolumes: []

@@ -6,6 +6,10 @@
 {{- $name -}}
 {{- end }}
 
+{{- define "peerlink.state" -}}
+{{ .Values.state | default "running" }}
+{{- end }}
+
 {{/* The DNS domain of the pods. */}}
 {{- define "peerlink.domain" -}}
 {{ include "peerlink.name" . }}-routers.{{ .Release.Namespace }}.svc.{{ .Values.clusterDomain }}

@@ -1,4 +1,9 @@
 {{- define "peerlink.statefulSet" -}}
+{{- $state := include "peerlink.state" . -}}
+{{- $pause := ternary .Values.preStopSeconds 5 (hasKey .Values "preStopSeconds") -}}
+{{- range $label, $_ := include "peerlink.labels" . | fromYaml -}}
+{{- if hasKey ($.Values.podLabels | default dict) $label }}{{ fail (printf "podLabels must not set %s" $label) }}{{ end -}}
+{{- end -}}
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
@@ -6,13 +11,20 @@ metadata:
   namespace: {{ .Release.Namespace | quote }}
   labels:
     {{- include "peerlink.labels" . | nindent 4 }}
+  annotations:
+    peerlink.io/state: {{ $state }}
 spec:
   serviceName: {{ include "peerlink.name" . }}-routers
-  replicas: {{ .replicas }}
+  replicas: {{ ternary 0 .replicas (eq $state "stopped") }}
   # No router becomes ready without a majority, so they must start together.
   podManagementPolicy: Parallel
   # Lets clients reattach before a rolling update stops the next router.
   minReadySeconds: 15
+  {{- if eq (toString .Values.updateStrategy) "OnDelete" }}
+  updateStrategy: {type: OnDelete, rollingUpdate: null}
+  {{- else }}
+  updateStrategy: {type: RollingUpdate, rollingUpdate: {partition: 0}}
+  {{- end }}
   selector:
     matchLabels:
       {{- include "peerlink.selector" . | nindent 6 }}
@@ -20,23 +32,19 @@ spec:
     metadata:
       labels:
         {{- include "peerlink.labels" . | nindent 8 }}
-      annotations:
-        checksum/config: {{ include "peerlink.config" . | sha256sum | quote }}
-        {{- with .Values.podAnnotations }}
+        {{- with .Values.podLabels }}
         {{- toYaml . | nindent 8 }}
         {{- end }}
+      annotations:
+        {{- include "peerlink.podAnnotations" . | nindent 8 }}
     spec:
-      automountServiceAccountToken: false
-      # The variables of a Service named peerlink-web would look like settings.
-      enableServiceLinks: false
-      terminationGracePeriodSeconds: {{ .Values.terminationGracePeriodSeconds | default 60 }}
-      securityContext:
-        runAsNonRoot: true
-        runAsUser: 10001
-        runAsGroup: 10001
-        fsGroup: 10001
-        fsGroupChangePolicy: OnRootMismatch
-        seccompProfile: {type: RuntimeDefault}
+      {{- include "peerlink.pod" . | nindent 6 }}
+      {{- if eq $state "maintenance" }}
+      # As a container's first process, sleep ignores SIGTERM.
+      terminationGracePeriodSeconds: 1
+      {{- else }}
+      terminationGracePeriodSeconds: {{ add $pause (.Values.terminationGracePeriodSeconds | default 60) }}
+      {{- end }}
       affinity:
         podAntiAffinity:
           {{- $term := dict "topologyKey" .Values.antiAffinity.topologyKey "labelSelector" (dict "matchLabels" (include "peerlink.selector" . | fromYaml)) }}
@@ -48,30 +56,13 @@ spec:
             - weight: 100
               podAffinityTerm: {{ toJson $term }}
           {{- end }}
-      {{- with .Values.nodeSelector }}
-      nodeSelector:
-        {{- toYaml . | nindent 8 }}
-      {{- end }}
-      {{- with .Values.tolerations }}
-      tolerations:
-        {{- toYaml . | nindent 8 }}
-      {{- end }}
       {{- with .Values.topologySpreadConstraints }}
       topologySpreadConstraints:
         {{- toYaml . | nindent 8 }}
       {{- end }}
-      {{- with .Values.priorityClassName }}
-      priorityClassName: {{ quote . }}
-      {{- end }}
-      {{- with .Values.image.pullSecrets }}
-      imagePullSecrets:
-        {{- toYaml . | nindent 8 }}
-      {{- end }}
       containers:
         - name: router
-          image: "{{ required "set image.repository" .Values.image.repository }}:{{ .Values.image.tag | default .Chart.AppVersion }}"
-          imagePullPolicy: {{ .Values.image.pullPolicy }}
-          command: [/opt/peerlink/bin/peerlink-server, -c, /etc/peerlink/config/router.conf]
+          {{- include "peerlink.container" . | nindent 10 }}
           env:
             - name: PEERLINK_ROUTER_ID
               valueFrom: {fieldRef: {fieldPath: metadata.name}}
@@ -87,6 +78,13 @@ spec:
             - {name: raft, containerPort: 7411}
             - {name: web, containerPort: 7421}
             - {name: monitoring, containerPort: 7481}
+          {{- if eq $state "maintenance" }}
+          command: [sleep, infinity]
+          {{- else }}
+          command: [/opt/peerlink/bin/peerlink-server, -c, /etc/peerlink/config/router.conf]
+          # Services keep sending connections to a pod for a moment after its deletion.
+          lifecycle:
+            preStop: {exec: {command: [sleep, {{ quote $pause }}]}}
           startupProbe:
             httpGet: {path: /healthz, port: monitoring}
             periodSeconds: 2
@@ -97,6 +95,7 @@ spec:
             periodSeconds: 10
             timeoutSeconds: 5
             failureThreshold: 6
+          {{- end }}
           # Three failures outlast an election, so a failover does not remove every router from the Service.
           readinessProbe:
             httpGet: {path: /readyz, port: monitoring}
@@ -105,39 +104,9 @@ spec:
             failureThreshold: 3
           resources:
             {{- toYaml .resources | nindent 12 }}
-          securityContext:
-            allowPrivilegeEscalation: false
-            readOnlyRootFilesystem: true
-            capabilities: {drop: [ALL]}
           volumeMounts:
             - {name: data, mountPath: /var/lib/peerlink}
-            - {name: config, mountPath: /etc/peerlink/config, readOnly: true}
-            - {name: tls, mountPath: /etc/peerlink/tls, readOnly: true}
-            - {name: operators, mountPath: /etc/peerlink/operators, readOnly: true}
-            - {name: tmp, mountPath: /tmp}
-            {{- if .Values.backups.existingClaim }}
-            - {name: backups, mountPath: /var/backups/peerlink}
-            {{- end }}
-            {{- with .Values.extraVolumeMounts }}
-            {{- toYaml . | nindent 12 }}
-            {{- end }}
-      volumes:
-        - name: config
-          configMap: {name: {{ include "peerlink.name" . }}}
-        # The mode is 0440. A router refuses a key that every user can read.
-        - name: tls
-          secret: {secretName: {{ required "set tls.secretName" .Values.tls.secretName | quote }}, defaultMode: 288}
-        - name: operators
-          secret: {secretName: {{ required "set operators.secretName" .Values.operators.secretName | quote }}, defaultMode: 288}
-        - name: tmp
-          emptyDir: {sizeLimit: 256Mi}
-        {{- with .Values.backups.existingClaim }}
-        - name: backups
-          persistentVolumeClaim: {claimName: {{ quote . }}}
-        {{- end }}
-        {{- with .Values.extraVolumes }}
-        {{- toYaml . | nindent 8 }}
-        {{- end }}
+            {{- include "peerlink.mounts" . | nindent 12 }}
   volumeClaimTemplates:
     - metadata:
         name: data

@@ -41,12 +41,14 @@ final class ChartTest {
                         directory,
                         "template",
                         "--show-only",
-                        "templates/configmap.yaml",
+                        "templates/statefulset.yaml",
                         "--set",
                         "replicas=5,listeners=2,preferListeners=true,backups.existingClaim=nfs,backups.keep=3,config=retention.history = 30d")
                 .assertStatus(0)
                 .output();
-        Path file = Files.writeString(directory.resolve("router.conf"), yaml.substring(yaml.indexOf("peerlink {")));
+        Path file = Files.writeString(
+                directory.resolve("router.conf"),
+                yaml.substring(yaml.indexOf("peerlink {"), yaml.indexOf("\n    spec:")));
 
         ServerConfig config = ConfigLoader.load(Optional.of(file), Map.of("PEERLINK_ROUTER_ID", "chat-peerlink-4"));
 
@@ -60,12 +62,24 @@ final class ChartTest {
         assertThat(config.retention().history()).hasDays(30);
     }
 
+    @Test
+    void thePauseAndTheUserCanBeOverridden() throws Exception {
+        String values = "enabled=true,preStopSeconds=20,podSecurityContext.runAsNonRoot=true";
+
+        assertThat(Chart.run(directory, "template", "--set", values)
+                        .assertStatus(0)
+                        .output())
+                .contains("[sleep, \"20\"]", "terminationGracePeriodSeconds: 80")
+                .doesNotContain("10001");
+    }
+
     @ParameterizedTest
     @CsvSource({
         "replicas=2,replicas",
         "listeners=7,must not exceed 9",
         "tls.secretName=,set tls.secretName",
         "persistance.size=1Gi,persistance",
+        "podLabels.app\\.kubernetes\\.io/name=chat,podLabels must not set",
         "clusterId=Chat,clusterId"
     })
     void namesAnInvalidValue(String value, String error) throws Exception {

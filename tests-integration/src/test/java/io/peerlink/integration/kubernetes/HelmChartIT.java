@@ -4,17 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.google.gson.JsonParser;
-import io.peerlink.cli.local.OperatorEntry;
-import io.peerlink.cli.tls.ClusterCertificates;
-import io.peerlink.client.identity.Identity;
 import io.peerlink.integration.support.CommandResult;
 import io.peerlink.integration.support.Distribution;
 import io.peerlink.integration.support.ShellProcess;
 import io.peerlink.integration.support.TestCluster;
-import io.peerlink.integration.support.Tools;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -33,8 +28,7 @@ final class HelmChartIT {
     private Pods pods;
 
     @Test
-    void theChartInstallsAndItsRoutersSurviveALostVolume() throws Exception {
-        Tools.require("helm", "kubectl", "kube-apiserver", "etcd");
+    void theChartInstallsAndItsRoutersSurviveLostVolumes() throws Exception {
         try (ApiServer api = new ApiServer(directory)) {
             api.start();
             install(api);
@@ -45,38 +39,64 @@ final class HelmChartIT {
                 restartAtANewAddress(PODS.get(1));
                 pods.kill(PODS.get(2));
                 assertThat(peerlink("--id", "alice", "listen", "--waiting")).contains("before the loss");
-                try (Stream<Path> backups = Files.list(pods.volume("", "backups"))) {
-                    assertThat(backups).anyMatch(backup -> Files.exists(backup.resolve("backup.json")));
-                }
+                restoreOntoNewVolumes(api);
+                assertThat(peerlink("--id", "alice", "listen", "--waiting")).contains("in the backup");
             }
         }
     }
 
+    /** Follows the manual, and changes to Secrets as cert-manager writes them. */
+    private void restoreOntoNewVolumes(ApiServer api) throws Exception {
+        try (Stream<Path> backups = Files.list(pods.volume("", "backups"))) {
+            assertThat(backups).anyMatch(backup -> Files.exists(backup.resolve("backup.json")));
+        }
+        peerlink("--id", "alice", "send", "alice", "in the backup");
+        peerlink("cluster", "backup", pods.volume("", "backups").resolve("last").toString(), "--operator", "ann");
+        pods.close();
+        replacePods(api, "state=maintenance,tls.secretName=router,tls.raftSecretName=raft");
+        String restore =
+                "/opt/peerlink/bin/peerlink-server restore /var/backups/peerlink/last -c /etc/peerlink/config/router.conf --hold";
+        for (Pod pod : api.pods()) {
+            assertThat(pod.command()).startsWith("sleep");
+            assertThat(pod.container().keySet()).doesNotContain("startupProbe", "livenessProbe");
+            Files.move(directory.resolve(pod.name()), directory.resolve(pod.name() + ".lost"));
+            assertThat(pods.exec(pod, List.of(restore.split(" ", -1))))
+                    .as(pods.log(pod.name()))
+                    .isZero();
+        }
+        replacePods(api, "state=running");
+        for (String pod : PODS) {
+            pods.start(pod);
+        }
+        PODS.forEach(pod -> awaitProbe(pod, "readinessProbe"));
+    }
+
+    private void replacePods(ApiServer api, String values) throws Exception {
+        Chart.upgrade(directory, "--no-hooks", "--set", values).assertStatus(0);
+        api.awaitController();
+        api.change("DELETE", "pods", "{}");
+        await().atMost(TestCluster.PATIENCE).until(() -> api.pods().size() == PODS.size());
+    }
+
     private void install(ApiServer api) throws Exception {
-        api.kubectl("", "create", "namespace", "apps").assertStatus(0);
-        api.kubectl("", "label", "namespace", "apps", "pod-security.kubernetes.io/warn=restricted")
-                .assertStatus(0);
-        Path tls = ClusterCertificates.create(directory.resolve("tls"))
-                .issue(PODS.stream().map(pod -> pod + "." + Pods.DOMAIN).toList(), Duration.ofDays(90), false);
-        api.kubectl("", "create", "secret", "generic", "tls", "--from-file=" + tls)
-                .assertStatus(0);
-        String entry = OperatorEntry.of(Identity.loadOrCreate(directory.resolve("peerlink/operators"), "ann"));
-        api.kubectl("", "create", "secret", "generic", "operators", "--from-literal=operators.conf=" + entry)
-                .assertStatus(0);
+        Chart.createSecrets(api, directory);
         String dashboard = "monitoring.dashboard=" + Distribution.checkout().resolve("ops/grafana/peerlink.json");
         for (String values : List.of(
                 "replicas=3",
+                "state=maintenance,updateStrategy=OnDelete,tls.raftSecretName=raft",
                 "listeners=2",
                 "listeners=2,preferListeners=true,listenerMemory=4Gi",
                 "replicas=5,antiAffinity.mode=preferred,service.type=LoadBalancer,backups.existingClaim=nfs")) {
-            String yaml = Chart.run(directory, "template", "--set", values, "--set-file", dashboard)
+            String yaml = Chart.run(directory, "template", "--is-upgrade", "--set", values, "--set-file", dashboard)
                     .assertStatus(0)
                     .output();
             api.kubectl(yaml, "apply", "--dry-run=server", "--validate=strict", "--warnings-as-errors", "-f", "-")
                     .assertStatus(0);
         }
-        Chart.run(directory, "install").assertStatus(0);
-        Chart.run(directory, "upgrade", "--set", "backups.existingClaim=nfs").assertStatus(0);
+        Chart.run(directory, "install", "--set=state=stopped").assertStatus(0);
+        api.awaitController();
+        assertThat(api.pods()).isEmpty();
+        replacePods(api, "state=running,backups.existingClaim=nfs");
     }
 
     private void foundTheCluster() throws Exception {

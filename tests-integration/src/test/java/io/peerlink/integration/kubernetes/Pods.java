@@ -1,5 +1,6 @@
 package io.peerlink.integration.kubernetes;
 
+import static io.peerlink.integration.kubernetes.Pod.objects;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonElement;
@@ -18,14 +19,14 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.UnaryOperator;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Runs the pods of a stored StatefulSet as local processes, with its command, variables, volumes and probes. A volume is a directory,
+ * Runs stored pods as local processes, with their command, variables, volumes and probes. A volume is a directory,
  * and the mount paths are rewritten to it. A pod's address is a loopback address, and a hosts file stands in for the cluster's DNS.
  */
 final class Pods implements AutoCloseable {
@@ -33,8 +34,6 @@ final class Pods implements AutoCloseable {
 
     private final ApiServer api;
     private final Path directory;
-    private final JsonObject spec;
-    private final JsonObject container;
     private final Map<String, Process> running = new HashMap<>();
     private final Map<String, String> addresses = new TreeMap<>();
 
@@ -44,20 +43,9 @@ final class Pods implements AutoCloseable {
 
     private int started;
 
-    Pods(ApiServer api, Path directory) throws IOException, InterruptedException {
+    Pods(ApiServer api, Path directory) {
         this.api = api;
         this.directory = directory;
-        this.spec = api.get("statefulset/chat-peerlink")
-                .getAsJsonObject("spec")
-                .getAsJsonObject("template")
-                .getAsJsonObject("spec");
-        this.container = objects(spec, "containers").get(0);
-    }
-
-    private static List<JsonObject> objects(JsonObject parent, String key) {
-        return parent.getAsJsonArray(key).asList().stream()
-                .map(JsonElement::getAsJsonObject)
-                .toList();
     }
 
     /** Returns the JVM option that resolves the pods' names, and no others. */
@@ -82,79 +70,130 @@ final class Pods implements AutoCloseable {
                                         .map(each -> each.getValue() + " " + each.getKey() + "." + DOMAIN))
                         .toList());
         Files.move(hosts, directory.resolve("hosts"), StandardCopyOption.ATOMIC_MOVE);
+        Pod stored = api.pod(pod);
+        ProcessBuilder builder = prepare(stored, stored.command());
+        builder.environment().put("PEERLINK_BIND_HOST", addresses.get(pod));
+        builder.environment().put("PEERLINK_HTTP_BIND", addresses.get(pod));
+        running.put(pod, builder.start());
+    }
+
+    /** Runs a command that opens no port in the pod, and returns its exit status. */
+    int exec(Pod pod, List<String> command) throws IOException, InterruptedException {
+        Process process = prepare(pod, command).start();
+        try {
+            assertThat(process.waitFor(1, TimeUnit.MINUTES))
+                    .as("%s ends", command)
+                    .isTrue();
+            return process.exitValue();
+        } finally {
+            process.destroyForcibly();
+        }
+    }
+
+    private ProcessBuilder prepare(Pod pod, List<String> command) throws IOException, InterruptedException {
         mountVolumes(pod);
-        ProcessBuilder builder = new ProcessBuilder(container.getAsJsonArray("command").asList().stream()
-                .map(word -> onHost(pod, word.getAsString()))
-                .toList());
-        for (JsonObject variable : objects(container, "env")) {
+        ProcessBuilder builder = new ProcessBuilder(
+                command.stream().map(word -> onHost(pod, word)).toList());
+        for (JsonObject variable : objects(pod.container(), "env")) {
+            String value = variable.has("value") ? variable.get("value").getAsString() : "";
             if (variable.has("valueFrom")) {
                 assertThat(variable.toString()).contains("\"fieldPath\":\"metadata.name\"");
             }
             builder.environment()
-                    .put(
-                            variable.get("name").getAsString(),
-                            variable.has("value") ? variable.get("value").getAsString() : pod);
+                    .put(variable.get("name").getAsString(), variable.has("valueFrom") ? pod.name() : value);
         }
         builder.environment().merge("PEERLINK_JAVA_OPTS", " -XX:TieredStopAtLevel=1 " + dnsOption(), String::concat);
         builder.environment()
-                .putAll(Map.of(
-                        "PEERLINK_BIND_HOST",
-                        addresses.get(pod),
-                        "PEERLINK_HTTP_BIND",
-                        addresses.get(pod),
+                .put(
                         "PEERLINK_STARTED_BY",
-                        String.valueOf(ProcessHandle.current().pid())));
-        running.put(
-                pod,
-                builder.redirectErrorStream(true)
-                        .redirectOutput(ProcessBuilder.Redirect.appendTo(
-                                directory.resolve(pod + ".log").toFile()))
-                        .start());
+                        String.valueOf(ProcessHandle.current().pid()));
+        return builder.redirectErrorStream(true)
+                .redirectOutput(ProcessBuilder.Redirect.appendTo(
+                        directory.resolve(pod.name() + ".log").toFile()));
     }
 
-    private void mountVolumes(String pod) throws IOException, InterruptedException {
-        Files.createDirectories(volume(pod, "data"));
-        for (JsonObject volume : objects(spec, "volumes")) {
-            Path mount = Files.createDirectories(volume(pod, volume.get("name").getAsString()));
-            if (volume.has("configMap")) {
-                JsonObject source = volume.getAsJsonObject("configMap");
-                write(mount, "configmap/" + source.get("name").getAsString(), source, text -> onHost(pod, text));
-            } else if (volume.has("secret")) {
-                JsonObject source = volume.getAsJsonObject("secret");
-                write(
-                        mount,
-                        "secret/" + source.get("secretName").getAsString(),
-                        source,
-                        text -> new String(Base64.getDecoder().decode(text), StandardCharsets.UTF_8));
+    void mountVolumes(Pod pod) throws IOException, InterruptedException {
+        for (JsonObject volume : objects(pod.spec(), "volumes")) {
+            Path mount = Files.createDirectories(
+                    volume(pod.name(), volume.get("name").getAsString()));
+            for (String kind : List.of("configMap", "downwardAPI", "secret", "projected")) {
+                if (volume.has(kind)) {
+                    JsonObject source = volume.getAsJsonObject(kind);
+                    for (Map.Entry<String, String> entry :
+                            files(pod, kind, source).entrySet()) {
+                        Path file = mount.resolve(entry.getKey());
+                        Files.deleteIfExists(file);
+                        Files.writeString(file, entry.getValue());
+                        Files.setAttribute(
+                                file, "unix:mode", source.get("defaultMode").getAsInt());
+                    }
+                }
             }
         }
     }
 
-    private void write(Path mount, String object, JsonObject source, UnaryOperator<String> decode)
+    /** Returns the contents of a volume by file name. */
+    private Map<String, String> files(Pod pod, String kind, JsonObject source)
             throws IOException, InterruptedException {
-        for (Map.Entry<String, JsonElement> entry :
-                api.get(object).getAsJsonObject("data").entrySet()) {
-            Path file = mount.resolve(entry.getKey());
-            Files.deleteIfExists(file);
-            Files.writeString(file, decode.apply(entry.getValue().getAsString()));
-            Files.setAttribute(file, "unix:mode", source.get("defaultMode").getAsInt());
+        Map<String, String> files = new HashMap<>();
+        switch (kind) {
+            case "configMap" ->
+                data("configmaps/" + source.get("name").getAsString())
+                        .forEach((name, text) -> files.put(name, onHost(pod, text.getAsString())));
+            case "downwardAPI" -> {
+                for (JsonObject item : objects(source, "items")) {
+                    String annotation = item.getAsJsonObject("fieldRef")
+                            .get("fieldPath")
+                            .getAsString()
+                            .split("'", -1)[1];
+                    String text = pod.metadata()
+                            .getAsJsonObject("annotations")
+                            .get(annotation)
+                            .getAsString();
+                    files.put(item.get("path").getAsString(), onHost(pod, text));
+                }
+            }
+            case "projected" -> {
+                for (JsonObject part : objects(source, "sources")) {
+                    files.putAll(files(pod, "secret", part.getAsJsonObject("secret")));
+                }
+            }
+            default -> {
+                String secret =
+                        source.get(source.has("name") ? "name" : "secretName").getAsString();
+                data("secrets/" + secret)
+                        .forEach((name, text) -> files.put(
+                                name,
+                                new String(Base64.getDecoder().decode(text.getAsString()), StandardCharsets.UTF_8)));
+                for (JsonObject item : objects(source, "items")) {
+                    files.put(
+                            item.get("path").getAsString(),
+                            files.remove(item.get("key").getAsString()));
+                }
+            }
         }
+        return files;
     }
 
-    private String onHost(String pod, String text) {
+    private Map<String, JsonElement> data(String object) throws IOException, InterruptedException {
+        return api.get(object).getAsJsonObject("data").asMap();
+    }
+
+    private String onHost(Pod pod, String text) {
         Map<String, String> paths =
                 new HashMap<>(Map.of("/opt/peerlink", Distribution.home().toString()));
-        objects(container, "volumeMounts")
+        objects(pod.container(), "volumeMounts")
                 .forEach(mount -> paths.put(
                         mount.get("mountPath").getAsString(),
-                        volume(pod, mount.get("name").getAsString()).toString()));
+                        volume(pod.name(), mount.get("name").getAsString()).toString()));
         return Pattern.compile(paths.keySet().stream().map(Pattern::quote).collect(Collectors.joining("|")))
                 .matcher(text)
                 .replaceAll(found -> Matcher.quoteReplacement(paths.get(found.group())));
     }
 
     /** Returns the result of {@code startupProbe}, {@code livenessProbe} or {@code readinessProbe}. */
-    boolean passes(String pod, String probe) {
+    boolean passes(String pod, String probe) throws IOException, InterruptedException {
+        JsonObject container = api.pod(pod).container();
         JsonObject get = container.getAsJsonObject(probe).getAsJsonObject("httpGet");
         int port = objects(container, "ports").stream()
                 .filter(each -> each.get("name").equals(get.get("port")))

@@ -1,0 +1,39 @@
+{{- if and .Release.IsUpgrade (eq (include "peerlink.state" .) "running") }}
+# Tries the new image, configuration and Secrets before the StatefulSets change. From then on, any evicted pod would return with them.
+apiVersion: v1
+kind: Pod
+metadata:
+  name: {{ include "peerlink.name" . }}-config-check
+  namespace: {{ .Release.Namespace | quote }}
+  # No Service or disruption budget may select this pod.
+  labels:
+    app.kubernetes.io/name: peerlink-config-check
+    {{- with .Values.podLabels }}
+    {{- toYaml . | nindent 4 }}
+    {{- end }}
+  annotations:
+    helm.sh/hook: pre-upgrade
+    helm.sh/hook-delete-policy: before-hook-creation,hook-succeeded
+    {{- include "peerlink.podAnnotations" . | nindent 4 }}
+spec:
+  restartPolicy: Never
+  {{- include "peerlink.pod" . | nindent 2 }}
+    - {name: data, emptyDir: {sizeLimit: 16Mi}}
+  containers:
+    - name: check
+      {{- include "peerlink.container" . | nindent 6 }}
+      command: [/opt/peerlink/bin/peerlink-server, config, check, /etc/peerlink/config/router.conf]
+      env:
+        # After scaling up, the last voter is the one that the certificates may not name.
+        - {name: PEERLINK_ROUTER_ID, value: "{{ include "peerlink.name" . }}-{{ sub .Values.replicas 1 }}"}
+        - {name: PEERLINK_JAVA_OPTS, value: {{ quote .Values.javaOptions }}}
+        {{- with .Values.memory }}
+        - {name: PEERLINK_MEMORY, value: {{ quote . }}}
+        {{- end }}
+      resources:
+        requests: {cpu: 100m, memory: 256Mi}
+        limits: {{ (.Values.resources).limits | default dict | toJson }}
+      volumeMounts:
+        - {name: data, mountPath: /var/lib/peerlink}
+        {{- include "peerlink.mounts" . | nindent 8 }}
+{{- end }}
