@@ -14,7 +14,7 @@ enabled: true
 state: running
 
 # With "OnDelete", an upgrade stops no pod. Delete one at a time yourself, while all others are ready.
-# To set it in the first upgrade from the chart of 0.3.0, Helm 4 needs --server-side=false.
+# To switch an existing release with Helm 4, add --server-side=false: server-side apply cannot remove the defaults of RollingUpdate.
 updateStrategy: RollingUpdate
 
 # Lets the upgrade to this Helm revision proceed although it could stop a majority. The refusal gives the number.

@@ -126,6 +126,9 @@ final class HelmUpgradeIT {
         assertThat(kubelet.fewestReady(VOTERS)).isEqualTo(2);
         assertThat(upgrade(CHANGE).assertStatus(1).errors()).contains(SET + "-1 still awaits the previous update");
         Chart.helm(directory, List.of("rollback", "chat")).assertStatus(0);
+        api.awaitController();
+        // With the feature gate MaxUnavailableStatefulSet, some controllers do not replace the failed pod.
+        delete(SET + "-2");
         awaitRollout();
         assertThat(kubelet.fewestReady(VOTERS)).isEqualTo(2);
     }
@@ -165,8 +168,7 @@ final class HelmUpgradeIT {
         List<String> before = uids();
         kubelet.fail(SET + "-0");
 
-        upgrade(CHANGE, "--set=updateStrategy=OnDelete", "--server-side=" + !fromRelease)
-                .assertStatus(0);
+        upgrade(CHANGE, "--set=updateStrategy=OnDelete", "--server-side=false").assertStatus(0);
 
         assertThat(uids()).isEqualTo(before);
         assertThat(kubelet.fewestReady(VOTERS)).isEqualTo(2);
@@ -216,7 +218,7 @@ final class HelmUpgradeIT {
     }
 
     private static void delete(String pod) throws Exception {
-        api.kubectl("", "delete", "pod", pod).assertStatus(0);
+        api.kubectl("", "delete", "pod", pod, "--ignore-not-found").assertStatus(0);
     }
 
     private static void awaitRollout() {
