@@ -65,20 +65,17 @@ public final class QueueCommand implements Runnable {
                             names = "--max-attempts",
                             paramLabel = "N",
                             description = "attempts before a job becomes a dead letter (default: 5)")
-                    @Nullable
-                    Integer maxAttempts,
+                    @Nullable Integer maxAttempts,
             @Option(
                             names = "--lease",
                             paramLabel = "TIME",
                             description = "how long an unresponsive worker keeps a job (default: 30s)")
-                    @Nullable
-                    Duration lease,
+                    @Nullable Duration lease,
             @Option(
                             names = "--backoff",
                             paramLabel = "TIME",
                             description = "the delay after the first failed attempt, which then doubles (default: 1s)")
-                    @Nullable
-                    Duration backoff,
+                    @Nullable Duration backoff,
             @Option(names = "--private", description = "only invited peers may join") boolean closed,
             @Option(names = "--on-dead", paramLabel = "ACTION", description = ON_DEAD) @Nullable OnDead onDead,
             @Mixin RetentionOption retention)
@@ -144,14 +141,11 @@ public final class QueueCommand implements Runnable {
                             names = "--max-attempts",
                             paramLabel = "N",
                             description = "attempts before a job becomes a dead letter")
-                    @Nullable
-                    Integer maxAttempts,
+                    @Nullable Integer maxAttempts,
             @Option(names = "--lease", paramLabel = "TIME", description = "how long an unresponsive worker keeps a job")
-                    @Nullable
-                    Duration lease,
+                    @Nullable Duration lease,
             @Option(names = "--backoff", paramLabel = "TIME", description = "the delay after the first failed attempt")
-                    @Nullable
-                    Duration backoff,
+                    @Nullable Duration backoff,
             @Option(names = "--on-dead", paramLabel = "ACTION", description = ON_DEAD) @Nullable OnDead onDead,
             @Mixin RetentionOption retention)
             throws Exception {
