@@ -33,6 +33,12 @@
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
     <!-- -Dquick: build only, for the start scripts' first-use build and for inner loops. -->
     <checks.skip>false</checks.skip>
+    <skipTests>${checks.skip}</skipTests>
+    <!-- Tests provoke errors on purpose, so their output goes to target/*-reports/CLASS-output.txt. -->
+    <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
+    <!-- The compiler's argument for Error Prone. It is slow, so only the extended and long suites apply it to the tests. -->
+    <lint.main>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/generated-.* -Xep:MissingSummary:OFF -Xep:FutureReturnValueIgnored:OFF -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:CheckOptionalEmptiness=true -XepOpt:NullAway:CustomInitializerAnnotations=org.openjdk.jmh.annotations.Setup</lint.main>
+    <lint.tests/>
     <!-- Skips the release archive and the SDK's sources and Javadoc jars, which the first-use build does not need. -->
     <release.skip>false</release.skip>
     <!-- JVM options of test processes, which end before the optimising compiler pays for itself. -->
@@ -168,7 +174,6 @@
         <plugin><artifactId>maven-antrun-plugin</artifactId><version>3.2.0</version></plugin>
         <plugin><artifactId>maven-surefire-plugin</artifactId><version>3.6.1</version>
           <configuration>
-            <skipTests>${checks.skip}</skipTests>
             <trimStackTrace>false</trimStackTrace>
             <argLine>${short.life}</argLine>
             <!-- Where a module allows it, classes run two at a time, as many wait for clocks and disks. -->
@@ -184,7 +189,8 @@
         </plugin>
         <plugin><artifactId>maven-failsafe-plugin</artifactId><version>3.6.1</version>
           <configuration>
-            <skipTests>${checks.skip}</skipTests>
+            <!-- Unlike Surefire, Failsafe does not read this property by itself. -->
+            <skipTests>${skipTests}</skipTests>
             <trimStackTrace>false</trimStackTrace>
             <argLine>${short.life}</argLine>
           </configuration>
@@ -234,13 +240,20 @@
             <!-- Else each shape of a concatenation is linked when it is first used, which a start feels. -->
             <arg>-XDstringConcat=inline</arg>
             <arg>--should-stop=ifError=FLOW</arg>
-            <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/generated-.* -Xep:MissingSummary:OFF -Xep:FutureReturnValueIgnored:OFF -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:CheckOptionalEmptiness=true -XepOpt:NullAway:CustomInitializerAnnotations=org.openjdk.jmh.annotations.Setup</arg>
           </compilerArgs>
           <annotationProcessorPaths>
             <path><groupId>com.google.errorprone</groupId><artifactId>error_prone_core</artifactId><version>${error-prone.version}</version></path>
             <path><groupId>com.uber.nullaway</groupId><artifactId>nullaway</artifactId><version>${nullaway.version}</version></path>
           </annotationProcessorPaths>
         </configuration>
+        <executions>
+          <execution><id>default-compile</id>
+            <configuration><compilerArgs combine.children="append"><arg>${lint.main}</arg></compilerArgs></configuration>
+          </execution>
+          <execution><id>default-testCompile</id>
+            <configuration><compilerArgs combine.children="append"><arg>${lint.tests}</arg></compilerArgs></configuration>
+          </execution>
+        </executions>
       </plugin>
       <plugin>
         <groupId>com.diffplug.spotless</groupId><artifactId>spotless-maven-plugin</artifactId><version>3.11.0</version>
@@ -264,7 +277,16 @@
       <properties>
         <checks.skip>true</checks.skip>
         <maven.test.skip>true</maven.test.skip>
+        <lint.main/>
       </properties>
+    </profile>
+    <profile>
+      <id>extended</id>
+      <properties><lint.tests>${lint.main}</lint.tests></properties>
+    </profile>
+    <profile>
+      <id>long</id>
+      <properties><lint.tests>${lint.main}</lint.tests></properties>
     </profile>
     <profile>
       <!-- Fuzz tests make up new input, each for so long, instead of running what was kept; and no other test runs. -->
@@ -272,6 +294,7 @@
       <properties>
         <fuzz>true</fuzz>
         <fuzz.seconds>60</fuzz.seconds>
+        <maven.test.redirectTestOutputToFile>false</maven.test.redirectTestOutputToFile>
       </properties>
       <build>
         <pluginManagement>

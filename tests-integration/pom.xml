@@ -9,7 +9,7 @@
   <properties>
     <jmh.version>1.37</jmh.version>
     <!-- A JUnit tag expression that selects the integration tests. -->
-    <suite>!long</suite>
+    <suite>!long &amp; !extended &amp; !torture</suite>
   </properties>
 
   <dependencies>
@@ -20,6 +20,7 @@
     <dependency><groupId>io.peerlink</groupId><artifactId>peerlink-server</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.peerlink</groupId><artifactId>peerlink-cli</artifactId><scope>test</scope></dependency>
     <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>org.junit.platform</groupId><artifactId>junit-platform-launcher</artifactId><scope>test</scope></dependency>
     <!-- Makes up bad input, and keeps what was bad once. -->
     <dependency><groupId>com.code-intelligence</groupId><artifactId>jazzer-junit</artifactId><scope>test</scope></dependency>
     <!-- Plants bugs into routers and clients, so that the torture harness is tested too. -->
@@ -47,6 +48,8 @@
       </plugin>
       <plugin><artifactId>maven-surefire-plugin</artifactId>
         <configuration>
+          <!-- No other module is left to use the second core. -->
+          <forkCount>2</forkCount>
           <systemPropertyVariables>
             <jazzer.hooks>${fuzz}</jazzer.hooks>
           </systemPropertyVariables>
@@ -93,7 +96,12 @@
   </build>
   <profiles>
     <profile>
-      <!-- Adds the tests tagged "long": long fault runs and the planted bugs. A test named with -Dit.test always runs. -->
+      <!-- Adds the tests tagged "extended" and the short torture run. Continuous integration uses it. -->
+      <id>extended</id>
+      <properties><suite>!long</suite></properties>
+    </profile>
+    <profile>
+      <!-- Runs every test, including the long fault runs and the planted bugs. A test named with -Dit.test always runs. -->
       <id>long</id>
       <activation><property><name>it.test</name></property></activation>
       <properties><suite>any() | none()</suite></properties>

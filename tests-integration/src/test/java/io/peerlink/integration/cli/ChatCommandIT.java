@@ -6,8 +6,8 @@ import com.google.gson.JsonObject;
 import io.peerlink.client.OutgoingMessage;
 import io.peerlink.client.PeerLinkClient;
 import io.peerlink.client.identity.Identity;
+import io.peerlink.integration.support.InProcessRouter;
 import io.peerlink.integration.support.ShellProcess;
-import io.peerlink.integration.support.TestCluster;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -16,16 +16,17 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Requests, the conversation list and the directory, as one-shot commands and in the shell. */
 @Tag("parallel")
+@Tag("extended")
 final class ChatCommandIT {
     @RegisterExtension
-    static final TestCluster CLUSTER = TestCluster.ofOne();
+    static final InProcessRouter ROUTER = InProcessRouter.own();
 
     @TempDir
     private Path data;
 
     @Test
     void aRequestGetsAReplyARejectionOrATimeout() {
-        Terminal cli = new Terminal(CLUSTER, data).register("caller", "server");
+        Terminal cli = new Terminal(ROUTER, data).register("caller", "server");
         assertThat(cli.fail(8, "caller request server early --timeout 5s"))
                 .contains("REQUEST_TIMED_OUT", "no recipient has confirmed it");
 
@@ -49,7 +50,7 @@ final class ChatCommandIT {
     @Test
     @Tag("long")
     void listsConversationsProfilesAndPresence() {
-        Terminal cli = new Terminal(CLUSTER, data).register("ann", "ben");
+        Terminal cli = new Terminal(ROUTER, data).register("ann", "ben");
         cli.run("ben send ann", "lunch\n?");
         cli.run("ben profile set --tag ops --display-name", "Big Ben");
         cli.run("ben profile hide-presence");
@@ -68,7 +69,7 @@ final class ChatCommandIT {
     @Test
     @Tag("long")
     void theShellHandlesRequestsQueuesAndOtherDevices() {
-        Terminal cli = new Terminal(CLUSTER, data).register("sam", "tia");
+        Terminal cli = new Terminal(ROUTER, data).register("sam", "tia");
         try (ShellProcess sam = cli.start("sam shell --activity --timeout 60s");
                 ShellProcess tia = cli.start("tia shell")) {
             sam.type("REQUEST tia ready?");
@@ -89,7 +90,7 @@ final class ChatCommandIT {
             cli.run("sam send tia from the phone");
             sam.awaitLine("Sent to tia from another device : from the phone");
             try (PeerLinkClient typist = PeerLinkClient.builder()
-                    .servers(CLUSTER.servers())
+                    .servers(ROUTER.servers())
                     .identity(Identity.generate("uma"))
                     .build()
                     .connect()) {
@@ -99,7 +100,8 @@ final class ChatCommandIT {
             }
             assertThat(Terminal.finish(sam, 0).output())
                     .containsOnlyOnce("tia : -yes")
-                    .anyMatch(line -> line.matches("tia 1 \\S+ tia : -yes"))
+                    // A reply stops counting as unread once its own acknowledgement commits.
+                    .anyMatch(line -> line.matches("tia [01] \\S+ tia : -yes"))
                     .anyMatch(line -> line.endsWith(" sam tia 1 \"exit status 65\" dishes"));
         }
     }
@@ -107,7 +109,7 @@ final class ChatCommandIT {
     @Test
     @Tag("long")
     void editsReactsMutesAndExports() {
-        Terminal cli = new Terminal(CLUSTER, data).register("eve");
+        Terminal cli = new Terminal(ROUTER, data).register("eve");
         cli.run("eve group create club --retention 1h --title", "The \u202eClub");
         cli.run("eve send club helo");
         String revision = cli.json("eve changes club").get("revision").getAsString();

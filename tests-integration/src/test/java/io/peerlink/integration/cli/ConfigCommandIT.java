@@ -17,6 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code peerlink config} passes on the output and exit status of {@code peerlink-server}. */
 @Tag("parallel")
+@Tag("extended")
 final class ConfigCommandIT {
     private static final int OK = 0;
     private static final int USAGE = 2;

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The commands work without a passwd entry and on current JDKs, and print only what is meant for their user. */
 @Tag("parallel")
+@Tag("extended")
 final class EnvironmentIT {
     private static final int OK = 0;
     private static final int UNAVAILABLE = 5;

@@ -3,7 +3,7 @@ package io.peerlink.integration.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonObject;
-import io.peerlink.integration.support.TestCluster;
+import io.peerlink.integration.support.InProcessRouter;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -13,16 +13,17 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** {@code peerlink listen --exec}. */
 @Tag("parallel")
+@Tag("extended")
 final class ListenExecIT {
     @RegisterExtension
-    static final TestCluster CLUSTER = TestCluster.ofOne();
+    static final InProcessRouter ROUTER = InProcessRouter.own();
 
     @TempDir
     private Path data;
 
     @Test
     void givesUpOnAMessageAndMovesOn() {
-        Terminal cli = new Terminal(CLUSTER, data).register("alice", "bob");
+        Terminal cli = new Terminal(ROUTER, data).register("alice", "bob");
         Stream.of("bad", "good", "bad").forEach(text -> cli.run("alice send bob " + text));
 
         assertThat(cli.run("bob listen --waiting --max-attempts 2 --backoff 1ms --exec grep -- -q good"))
@@ -42,7 +43,7 @@ final class ListenExecIT {
     @Test
     @Tag("long")
     void sigtermConfirmsTheRunningMessageAndLeavesTheNext() {
-        Terminal cli = new Terminal(CLUSTER, data).register("cat", "dan");
+        Terminal cli = new Terminal(ROUTER, data).register("cat", "dan");
         Stream.of("first", "second").forEach(text -> cli.run("cat send dan " + text));
 
         assertThat(cli.run("dan listen --exec sh -- -c", "kill -TERM $PPID; sleep 2"))

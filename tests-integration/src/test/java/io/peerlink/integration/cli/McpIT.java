@@ -3,8 +3,8 @@ package io.peerlink.integration.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.peerlink.integration.support.Distribution;
+import io.peerlink.integration.support.InProcessRouter;
 import io.peerlink.integration.support.NodeTests;
-import io.peerlink.integration.support.TestCluster;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("parallel")
 final class McpIT {
     @RegisterExtension
-    static final TestCluster CLUSTER = TestCluster.ofOne();
+    static final InProcessRouter ROUTER = InProcessRouter.own();
 
     @TempDir
     private Path directory;
@@ -33,18 +33,18 @@ final class McpIT {
     }
 
     @Test
+    @Tag("extended")
     void theProcessFollowsTheStdioTransport() throws Exception {
         assertThat(run("process.test.js")).contains("exits when its input closes");
     }
 
     private String run(String file) throws Exception {
-        CLUSTER.leader();
         return NodeTests.run(
                 "mcp/" + file,
                 directory,
                 Map.of(
                         "PEERLINK", Distribution.home().resolve("bin/peerlink").toString(),
-                        "PEERLINK_SERVERS", String.join(",", CLUSTER.servers()),
+                        "PEERLINK_SERVERS", String.join(",", ROUTER.servers()),
                         "XDG_DATA_HOME", directory.resolve("data").toString()));
     }
 }

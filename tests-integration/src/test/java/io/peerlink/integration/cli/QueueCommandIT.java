@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.google.gson.JsonParser;
 import io.peerlink.integration.support.CommandResult;
+import io.peerlink.integration.support.InProcessRouter;
 import io.peerlink.integration.support.ShellProcess;
 import io.peerlink.integration.support.TestCluster;
 import io.peerlink.integration.support.web.WebResponse;
@@ -21,15 +22,16 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** {@code peerlink queue}, and {@code send}, {@code status} and {@code trace} on a queue. */
 @Tag("parallel")
+@Tag("extended")
 final class QueueCommandIT {
     @RegisterExtension
-    static final TestCluster CLUSTER = TestCluster.ofOne();
+    static final InProcessRouter ROUTER = InProcessRouter.own();
 
     @TempDir
     private Path data;
 
     private Terminal withQueue(String peer, String queueAndOptions) {
-        Terminal cli = new Terminal(CLUSTER, data).register(peer);
+        Terminal cli = new Terminal(ROUTER, data).register(peer);
         cli.run(peer + " queue create " + queueAndOptions);
         return cli;
     }
@@ -105,7 +107,7 @@ final class QueueCommandIT {
         String text = "$(touch pwned); `touch pwned` \"'";
         cli.run("eve send hostile --header", "x-cmd=" + text, text);
         ProcessBuilder worker = ShellProcess.prepare(
-                CLUSTER.servers(),
+                ROUTER.servers(),
                 data,
                 "queue",
                 "work",

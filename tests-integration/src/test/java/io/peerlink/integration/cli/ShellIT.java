@@ -148,6 +148,7 @@ final class ShellIT {
     }
 
     @Test
+    @Tag("extended")
     void unprintedMessagesAreNotConfirmed() throws IOException, InterruptedException {
         assertThat(exitCodeOf("--id", "lea", "register")).isEqualTo(OK);
         assertThat(exitCodeOf("--id", "lea", "send", "lea", "Grüße")).isEqualTo(OK);
@@ -182,6 +183,7 @@ final class ShellIT {
     }
 
     @Test
+    @Tag("extended")
     void lostOutputIsAFailureExceptOnAClosedPipe() throws IOException, InterruptedException {
         Process lost = ShellProcess.prepare(CLUSTER.servers(), data, "--help")
                 .redirectOutput(new File("/dev/full"))
@@ -272,6 +274,7 @@ final class ShellIT {
     }
 
     @Test
+    @Tag("extended")
     void statesOffHidesReceiptsAndReceivedTextIsNeutralised() {
         try (TestPeer trickster = CLUSTER.peer("trickster");
                 ShellProcess quiet = peerlink("shell", "--id", "quiet", "--states", "off")) {

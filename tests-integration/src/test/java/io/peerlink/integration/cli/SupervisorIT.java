@@ -22,6 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs {@code bin/peerlink-server --supervise} with a fake {@code java}, to test which exits it propagates and which it restarts. */
 @Tag("parallel")
+@Tag("extended")
 final class SupervisorIT {
     private static final String TELLS_ITS_VERSION = """
             #!/bin/sh

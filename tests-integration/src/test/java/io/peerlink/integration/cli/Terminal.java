@@ -4,14 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
+import io.peerlink.integration.support.Routers;
 import io.peerlink.integration.support.ShellProcess;
-import io.peerlink.integration.support.TestCluster;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
 /** Runs {@code peerlink} commands for peers whose keys are in one directory. Each command starts with the peer's name. */
-record Terminal(TestCluster cluster, Path data) {
+record Terminal(Routers cluster, Path data) {
     Terminal register(String... names) {
         Stream.of(names).map(name -> start(name + " register")).toList().forEach(process -> finish(process, 0));
         return this;

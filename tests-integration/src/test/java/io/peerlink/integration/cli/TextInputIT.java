@@ -12,6 +12,7 @@ import io.peerlink.client.PeerLinkClient;
 import io.peerlink.client.admin.ClusterAdmin;
 import io.peerlink.client.identity.Identity;
 import io.peerlink.integration.support.CommandResult;
+import io.peerlink.integration.support.InProcessRouter;
 import io.peerlink.integration.support.ShellProcess;
 import io.peerlink.integration.support.TestCluster;
 import java.io.IOException;
@@ -32,6 +33,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The command line reads scripts, invite files and message bodies in the encodings that editors and shells write. */
 @Tag("parallel")
+@Tag("extended")
 final class TextInputIT {
     private static final int OK = 0;
     private static final int USAGE = 2;
@@ -39,7 +41,7 @@ final class TextInputIT {
     private static final AtomicInteger PEERS = new AtomicInteger();
 
     @RegisterExtension
-    static final TestCluster CLUSTER = TestCluster.ofOne().with("access.registration = invite");
+    static final InProcessRouter ROUTER = InProcessRouter.own("access.registration = invite");
 
     private final String name = "peer" + PEERS.incrementAndGet();
 
@@ -88,7 +90,7 @@ final class TextInputIT {
         connect().close();
         byte[] latin1 = "Hello\nGrüße\n".getBytes(ISO_8859_1);
         Files.write(scratch.resolve("letter.txt"), latin1);
-        ProcessBuilder argument = ShellProcess.prepare(CLUSTER.servers(), scratch, "--id", name, "send", name);
+        ProcessBuilder argument = ShellProcess.prepare(ROUTER.servers(), scratch, "--id", name, "send", name);
         List<String> command = new ArrayList<>(List.of("bash", "-c", "exec \"$@\" $'Gr\\xfc\\xdfe'", "bash"));
         command.addAll(argument.command());
 
@@ -127,20 +129,20 @@ final class TextInputIT {
     }
 
     private CommandResult peerlink(byte[] input, String... arguments) throws IOException, InterruptedException {
-        ProcessBuilder command = ShellProcess.prepare(CLUSTER.servers(), scratch, arguments);
+        ProcessBuilder command = ShellProcess.prepare(ROUTER.servers(), scratch, arguments);
         command.environment().put("PEERLINK_ID", name);
         return CommandResult.run(command, scratch, input);
     }
 
     private static String invite() {
-        return new ClusterAdmin(CLUSTER.servers(), TestCluster.PATIENCE)
+        return new ClusterAdmin(ROUTER.servers(), TestCluster.PATIENCE)
                 .createInvite(Optional.empty(), Duration.ofHours(1))
                 .code();
     }
 
     private PeerLinkClient connect() {
         return PeerLinkClient.builder()
-                .servers(CLUSTER.servers())
+                .servers(ROUTER.servers())
                 .identity(Identity.loadOrCreate(scratch.resolve("peerlink"), name))
                 .inviteCode(invite())
                 .connectTimeout(TestCluster.PATIENCE)

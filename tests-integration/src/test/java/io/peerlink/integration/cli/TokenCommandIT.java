@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import io.peerlink.integration.support.CommandResult;
+import io.peerlink.integration.support.InProcessRouter;
 import io.peerlink.integration.support.ShellProcess;
-import io.peerlink.integration.support.TestCluster;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
@@ -16,13 +16,14 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** {@code peerlink token}, and one-shot commands on a machine that has a token and no key. */
 @Tag("parallel")
+@Tag("extended")
 final class TokenCommandIT {
     private static final int OK = 0;
     private static final int USAGE = 2;
     private static final int NOT_AUTHORISED = 7;
 
     @RegisterExtension
-    static final TestCluster CLUSTER = TestCluster.ofOne();
+    static final InProcessRouter ROUTER = InProcessRouter.own();
 
     @TempDir
     private Path laptop;
@@ -62,13 +63,13 @@ final class TokenCommandIT {
     }
 
     private CommandResult withKey(String... arguments) throws IOException, InterruptedException {
-        ProcessBuilder command = ShellProcess.prepare(CLUSTER.servers(), laptop, arguments);
+        ProcessBuilder command = ShellProcess.prepare(ROUTER.servers(), laptop, arguments);
         command.environment().put("PEERLINK_ID", "alice");
         return CommandResult.run(command, laptop, new byte[0]);
     }
 
     private CommandResult withToken(String token, String... arguments) throws IOException, InterruptedException {
-        ProcessBuilder command = ShellProcess.prepare(CLUSTER.servers(), buildServer, arguments);
+        ProcessBuilder command = ShellProcess.prepare(ROUTER.servers(), buildServer, arguments);
         command.environment().put("PEERLINK_TOKEN", token);
         return CommandResult.run(command, buildServer, new byte[0]);
     }

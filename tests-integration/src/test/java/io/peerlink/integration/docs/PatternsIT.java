@@ -17,6 +17,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Runs the examples of {@code docs/patterns.md}, and kills the leader when an example prints its first line. */
 @Tag("parallel")
+@Tag("extended")
 final class PatternsIT extends SdkFixture {
     @RegisterExtension
     static final TestCluster CLUSTER = TestCluster.ofThree();

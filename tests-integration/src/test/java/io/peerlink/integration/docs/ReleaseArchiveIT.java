@@ -16,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The release archive works on its own, wherever it is unpacked. */
 @Tag("parallel")
+@Tag("extended")
 final class ReleaseArchiveIT {
     /** {@code optimize} needs about a minute of CPU time, and other tests share the cores. */
     private static final Duration TIMEOUT = Duration.ofMinutes(4);

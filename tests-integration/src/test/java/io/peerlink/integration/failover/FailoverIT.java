@@ -61,6 +61,7 @@ final class FailoverIT {
     }
 
     @Test
+    @Tag("extended")
     void clientsLeaveAPausedLeaderWhichCausesNoDuplicatesOnResume() {
         try (SteadyLoad load = SteadyLoad.start(CLUSTER, "frozen")) {
             load.awaitMore(50);

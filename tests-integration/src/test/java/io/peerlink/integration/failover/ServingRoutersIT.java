@@ -33,6 +33,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Every router serves its own clients, keeps them through leader changes, and sends them away when it is stale or stops. */
 @Tag("parallel")
+@Tag("extended")
 final class ServingRoutersIT {
     private static final Duration PATIENCE = TestCluster.PATIENCE;
     private static final Executor OWN_THREAD = task -> new Thread(task).start();

@@ -27,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Replaces routers under their own ids, with {@code join-when-empty}. */
 @Tag("parallel")
+@Tag("extended")
 final class LostDiskIT {
     @RegisterExtension
     static final TestCluster CLUSTER = TestCluster.ofThree().with("join-when-empty = true");

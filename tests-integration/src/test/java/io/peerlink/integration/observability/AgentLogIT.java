@@ -13,6 +13,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The router logs the program that a client names in its Hello frame. */
 @Tag("parallel")
+@Tag("extended")
 final class AgentLogIT {
     @RegisterExtension
     static final TestCluster CLUSTER = TestCluster.ofOne();

@@ -35,6 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** With JSON logging, every line is an object with stable keys, and no line contains a secret or a message body. */
 @Tag("parallel")
+@Tag("extended")
 final class JsonLogIT {
     private static final String BODY = "the-body-that-nobody-else-may-see";
     private static final int USAGE = 2;

@@ -41,6 +41,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the metrics, the health checks and {@code peerlink top} on three routers. */
 @Tag("parallel")
+@Tag("extended")
 final class ObservabilityIT {
     private static final long CALL_SECONDS = 60;
 

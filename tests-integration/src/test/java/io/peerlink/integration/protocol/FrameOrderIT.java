@@ -31,6 +31,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * effect. The stream stays open unless the protocol ends it.
  */
 @Tag("parallel")
+@Tag("extended")
 final class FrameOrderIT {
     private static final int HONEST_SESSIONS = 2;
     private static final int FLOOD = 2_000;

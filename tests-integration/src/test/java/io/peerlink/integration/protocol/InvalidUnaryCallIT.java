@@ -58,6 +58,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * Tests invalid unary calls, too many unsettled requests, calls to the Raft port, and random bytes. Well-behaved peers are not affected.
  */
 @Tag("parallel")
+@Tag("extended")
 final class InvalidUnaryCallIT {
     private static final int GARBAGE_BYTES = 64 * 1024;
     private static final int READ_LIMIT_MS = 20_000;

@@ -24,6 +24,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** A peer that exceeds a limit gets an error, and other peers are not affected. */
 @Tag("parallel")
+@Tag("extended")
 final class LimitsIT {
     private static final int CONNECTIONS = 60;
     private static final int UNATTACHED = 20;

@@ -55,6 +55,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * router and a well-behaved pair keep working.
  */
 @Tag("parallel")
+@Tag("extended")
 final class MalformedBytesIT {
     private static final int LARGE = 64 << 20;
     private static final int HONEST_SESSIONS = 2;

@@ -74,6 +74,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Three routers behind a real HAProxy, with the documented configuration. */
 @Tag("parallel")
+@Tag("extended")
 @EnabledIf(
         value = "isPossible",
         disabledReason = "SKIPPED: load balancers are not tested, because haproxy is not installed")

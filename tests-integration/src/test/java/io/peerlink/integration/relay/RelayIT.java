@@ -60,6 +60,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Tag("parallel")
+@Tag("extended")
 final class RelayIT {
     private static final Duration PATIENCE = TestCluster.PATIENCE;
 

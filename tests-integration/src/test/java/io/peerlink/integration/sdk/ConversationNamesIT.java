@@ -13,6 +13,7 @@ import io.peerlink.client.PeerLinkClient;
 import io.peerlink.client.PeerLinkException;
 import io.peerlink.client.ReadMark;
 import io.peerlink.client.identity.Identity;
+import io.peerlink.integration.support.InProcessRouter;
 import io.peerlink.integration.support.TestCluster;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -25,7 +26,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @Tag("parallel")
 final class ConversationNamesIT {
     @RegisterExtension
-    static final TestCluster CLUSTER = TestCluster.ofOne();
+    static final InProcessRouter ROUTER = InProcessRouter.own();
 
     @Test
     void historyAndStatusTakeAPeersName() {
@@ -95,7 +96,7 @@ final class ConversationNamesIT {
 
     private static PeerLinkClient connect(String name) {
         return PeerLinkClient.builder()
-                .servers(CLUSTER.servers())
+                .servers(ROUTER.servers())
                 .identity(Identity.generate(name))
                 .connectTimeout(TestCluster.PATIENCE)
                 .build()

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.peerlink.client.MessageId;
 import io.peerlink.client.PeerLinkClient;
 import io.peerlink.client.identity.Identity;
+import io.peerlink.integration.support.InProcessRouter;
 import io.peerlink.integration.support.SdkFixture;
-import io.peerlink.integration.support.TestCluster;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -15,10 +15,10 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @Tag("parallel")
 final class DeliveryGapIT extends SdkFixture {
     @RegisterExtension
-    static final TestCluster CLUSTER = TestCluster.ofOne().with("retention.history = 1s");
+    static final InProcessRouter ROUTER = InProcessRouter.own("retention.history = 1s");
 
     DeliveryGapIT() {
-        super(CLUSTER);
+        super(ROUTER);
     }
 
     @Test

@@ -32,6 +32,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Workers that crash, hang or stop, and a cluster that goes down under them. */
 @Tag("parallel")
+@Tag("extended")
 final class FailingWorkerIT extends SdkFixture {
     private static final QueueOptions ONE_ATTEMPT = QueueOptions.defaults().withMaxAttempts(1);
 

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Long polls follow the session when the leader freezes. */
 @Tag("parallel")
+@Tag("extended")
 final class FrozenLeaderIT extends SdkFixture {
     @RegisterExtension
     static final TestCluster CLUSTER = TestCluster.ofThree();

@@ -12,8 +12,8 @@ import io.peerlink.client.PeerLinkClient;
 import io.peerlink.client.Receipt;
 import io.peerlink.client.SubscribeOptions;
 import io.peerlink.client.identity.Identity;
+import io.peerlink.integration.support.InProcessRouter;
 import io.peerlink.integration.support.SdkFixture;
-import io.peerlink.integration.support.TestCluster;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -27,10 +27,10 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @Tag("parallel")
 final class GivingUpIT extends SdkFixture {
     @RegisterExtension
-    static final TestCluster CLUSTER = TestCluster.ofOne();
+    static final InProcessRouter ROUTER = InProcessRouter.shared();
 
     GivingUpIT() {
-        super(CLUSTER);
+        super(ROUTER);
     }
 
     @BeforeEach

@@ -10,9 +10,9 @@ import io.peerlink.client.OutgoingMessage;
 import io.peerlink.client.PeerLinkClient;
 import io.peerlink.client.Receipt;
 import io.peerlink.client.identity.Identity;
+import io.peerlink.integration.support.InProcessRouter;
 import io.peerlink.integration.support.RawSession;
 import io.peerlink.integration.support.SdkFixture;
-import io.peerlink.integration.support.TestCluster;
 import io.peerlink.protocol.v1.GetHistoryRequest;
 import java.nio.file.Path;
 import java.util.List;
@@ -31,12 +31,12 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("parallel")
 final class HeadersIT extends SdkFixture {
     @RegisterExtension
-    static final TestCluster CLUSTER = TestCluster.ofOne();
+    static final InProcessRouter ROUTER = InProcessRouter.shared();
 
     private final List<IncomingMessage> received = new CopyOnWriteArrayList<>();
 
     HeadersIT() {
-        super(CLUSTER);
+        super(ROUTER);
     }
 
     @Test
@@ -103,7 +103,7 @@ final class HeadersIT extends SdkFixture {
         await().until(() -> received.size() == 1);
         assertThat(received.get(0).headers()).isEqualTo(Map.of("secret", "1"));
         assertThat(received.get(0).inReplyTo()).contains(original);
-        try (RawSession raw = RawSession.open(CLUSTER.leader().clientAddress())) {
+        try (RawSession raw = RawSession.open(ROUTER.address())) {
             var stored = raw.queries(raw.attach(bobKey).getSessionToken())
                     .getHistory(GetHistoryRequest.newBuilder()
                             .setConversation("sealed-alice~sealed-bob")

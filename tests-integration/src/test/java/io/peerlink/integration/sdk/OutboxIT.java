@@ -20,8 +20,8 @@ import io.peerlink.client.Schedule;
 import io.peerlink.client.Schedules;
 import io.peerlink.client.Subscription;
 import io.peerlink.client.identity.Identity;
+import io.peerlink.integration.support.InProcessRouter;
 import io.peerlink.integration.support.SdkFixture;
-import io.peerlink.integration.support.TestCluster;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -37,10 +37,10 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("parallel")
 final class OutboxIT extends SdkFixture {
     @RegisterExtension
-    static final TestCluster CLUSTER = TestCluster.ofOne().with("tick = 100ms");
+    static final InProcessRouter ROUTER = InProcessRouter.own("tick = 100ms");
 
     OutboxIT() {
-        super(CLUSTER);
+        super(ROUTER);
     }
 
     @Test

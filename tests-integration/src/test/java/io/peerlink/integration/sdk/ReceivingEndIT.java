@@ -32,6 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What the SDK hands to a handler, and what it confirms, agrees with the state that the sender sees. */
 @Tag("parallel")
+@Tag("extended")
 final class ReceivingEndIT extends SdkFixture {
     @RegisterExtension
     static final TestCluster CLUSTER = TestCluster.ofOne();

@@ -13,8 +13,8 @@ import io.peerlink.client.OutgoingMessage;
 import io.peerlink.client.PeerLinkClient;
 import io.peerlink.client.QueueOptions;
 import io.peerlink.client.identity.Identity;
+import io.peerlink.integration.support.InProcessRouter;
 import io.peerlink.integration.support.SdkFixture;
-import io.peerlink.integration.support.TestCluster;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -33,10 +33,10 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("parallel")
 final class RequestReplyIT extends SdkFixture {
     @RegisterExtension
-    static final TestCluster CLUSTER = TestCluster.ofOne();
+    static final InProcessRouter ROUTER = InProcessRouter.shared();
 
     RequestReplyIT() {
-        super(CLUSTER);
+        super(ROUTER);
     }
 
     @BeforeEach

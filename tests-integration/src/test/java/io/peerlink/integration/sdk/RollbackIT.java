@@ -30,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A router returns to an earlier copy of its data, as after a VM snapshot, and assigns the same sequences again. */
 @Tag("parallel")
+@Tag("extended")
 final class RollbackIT extends SdkFixture {
     @RegisterExtension
     static final TestCluster CLUSTER = TestCluster.ofOne();

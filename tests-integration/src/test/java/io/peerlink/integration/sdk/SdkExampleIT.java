@@ -6,7 +6,7 @@ import io.peerlink.client.MessageStatus.State;
 import io.peerlink.client.PeerLinkClient;
 import io.peerlink.client.identity.Identity;
 import io.peerlink.integration.docs.SdkExample;
-import io.peerlink.integration.support.TestCluster;
+import io.peerlink.integration.support.InProcessRouter;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -17,11 +17,11 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("parallel")
 final class SdkExampleIT {
     @RegisterExtension
-    static final TestCluster CLUSTER = TestCluster.ofOne();
+    static final InProcessRouter ROUTER = InProcessRouter.own();
 
     @Test
     void readmeExampleWorksOnEveryRun(@TempDir Path keys) {
-        String[] servers = CLUSTER.servers().toArray(String[]::new);
+        String[] servers = ROUTER.servers().toArray(String[]::new);
         SdkExample.run(keys, servers);
         SdkExample.run(keys, servers);
 

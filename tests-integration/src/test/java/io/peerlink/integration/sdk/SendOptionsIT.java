@@ -8,8 +8,8 @@ import io.peerlink.client.OutgoingMessage;
 import io.peerlink.client.PeerLinkClient;
 import io.peerlink.client.SendReceipt;
 import io.peerlink.client.identity.Identity;
+import io.peerlink.integration.support.InProcessRouter;
 import io.peerlink.integration.support.SdkFixture;
-import io.peerlink.integration.support.TestCluster;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
@@ -23,10 +23,10 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("parallel")
 final class SendOptionsIT extends SdkFixture {
     @RegisterExtension
-    static final TestCluster CLUSTER = TestCluster.ofOne();
+    static final InProcessRouter ROUTER = InProcessRouter.shared();
 
     SendOptionsIT() {
-        super(CLUSTER);
+        super(ROUTER);
     }
 
     private static void awaitNewestFormat(PeerLinkClient client) {

@@ -28,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The SDK and the command line with their default timeouts on a link of 64 kbit/s. */
 @Tag("parallel")
+@Tag("extended")
 final class SlowGrpcLinkIT extends SdkFixture {
     private static final int BODY_BYTES_MAX = 256 * 1024;
     private static final int PACKET_BYTES = 1_400;

@@ -23,8 +23,8 @@ import io.peerlink.client.WorkQueue;
 import io.peerlink.client.Worker;
 import io.peerlink.client.identity.Identity;
 import io.peerlink.client.session.Platform;
+import io.peerlink.integration.support.InProcessRouter;
 import io.peerlink.integration.support.SdkFixture;
-import io.peerlink.integration.support.TestCluster;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -49,10 +49,10 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @Tag("parallel")
 final class WorkQueueIT extends SdkFixture {
     @RegisterExtension
-    static final TestCluster CLUSTER = TestCluster.ofOne();
+    static final InProcessRouter ROUTER = InProcessRouter.shared();
 
     WorkQueueIT() {
-        super(CLUSTER);
+        super(ROUTER);
     }
 
     private WorkQueue create(PeerLinkClient owner, String name, QueueOptions options) {

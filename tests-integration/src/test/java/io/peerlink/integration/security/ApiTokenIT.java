@@ -59,6 +59,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** API tokens and single requests, as a client uses them with nothing but generated gRPC stubs. */
 @Tag("parallel")
+@Tag("extended")
 final class ApiTokenIT {
     @RegisterExtension
     static final TestCluster CLUSTER = TestCluster.ofThree();

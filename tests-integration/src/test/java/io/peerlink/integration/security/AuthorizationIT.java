@@ -42,6 +42,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * intact across its files.
  */
 @Tag("parallel")
+@Tag("extended")
 final class AuthorizationIT {
     private static final Identity ANN = Identity.generate("ann");
     private static final Identity BEA = Identity.generate("bea");

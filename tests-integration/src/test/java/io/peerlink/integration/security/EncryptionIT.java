@@ -37,6 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests end-to-end encryption: what the routers store, and what users see. */
 @Tag("parallel")
+@Tag("extended")
 final class EncryptionIT {
     private static final int OK = 0;
     private static final int FAILED = 1;

@@ -6,8 +6,8 @@ import io.peerlink.client.OutgoingMessage;
 import io.peerlink.client.PeerLinkClient;
 import io.peerlink.client.identity.JwtNames;
 import io.peerlink.integration.support.CommandResult;
+import io.peerlink.integration.support.InProcessRouter;
 import io.peerlink.integration.support.ShellProcess;
-import io.peerlink.integration.support.TestCluster;
 import io.peerlink.integration.support.TestIssuer;
 import io.peerlink.integration.support.web.WebClient;
 import io.peerlink.integration.support.web.WebResponse;
@@ -21,17 +21,16 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests name assignment: JWTs as login providers issue them, reserved names, recovery and repeated registrations. */
 @Tag("parallel")
+@Tag("extended")
 final class IssuerNamesIT {
     private static final TestIssuer SHOP = new TestIssuer("shop");
     private static final TestIssuer STAFF = new TestIssuer("staff");
 
     @RegisterExtension
-    static final TestCluster CLUSTER = TestCluster.ofOne()
-            .withWeb()
-            .with(SHOP.config())
-            .with(STAFF.config("name-claim = preferred_username, reserved-prefix = \"staff-\""));
+    static final InProcessRouter ROUTER = InProcessRouter.own(
+            SHOP.config(), STAFF.config("name-claim = preferred_username, reserved-prefix = \"staff-\""));
 
-    private final WebClient web = WebClient.of(CLUSTER.leader());
+    private final WebClient web = ROUTER.web();
 
     @TempDir
     private Path home;
@@ -46,13 +45,13 @@ final class IssuerNamesIT {
         String name = JwtNames.of("shop", "ann@example.com");
         String jwt = SHOP.valid("ann@example.com");
         try (PeerLinkClient ann = PeerLinkClient.builder()
-                .servers(CLUSTER.servers())
+                .servers(ROUTER.servers())
                 .jwt(name, () -> jwt)
                 .build()
                 .connect()) {
             ann.send(OutgoingMessage.text(name, "from Java"));
         }
-        ProcessBuilder send = ShellProcess.prepare(CLUSTER.servers(), home, "send", name, "from a script");
+        ProcessBuilder send = ShellProcess.prepare(ROUTER.servers(), home, "send", name, "from a script");
         send.environment().put("PEERLINK_TOKEN", jwt);
         CommandResult.run(send, home, new byte[0]).assertStatus(0);
 
@@ -63,12 +62,12 @@ final class IssuerNamesIT {
     @Test
     void theCommandLineTakesItsNameFromTheNameClaim() throws Exception {
         String jwt = STAFF.with("sub-9", "preferred_username", "fay");
-        ProcessBuilder send = ShellProcess.prepare(CLUSTER.servers(), home, "send", "fay", "hello");
+        ProcessBuilder send = ShellProcess.prepare(ROUTER.servers(), home, "send", "fay", "hello");
         send.environment().put("PEERLINK_TOKEN", jwt);
 
         CommandResult.run(send, home, new byte[0]).assertStatus(0);
 
-        ProcessBuilder listen = ShellProcess.prepare(CLUSTER.servers(), home, "listen", "-n", "1");
+        ProcessBuilder listen = ShellProcess.prepare(ROUTER.servers(), home, "listen", "-n", "1");
         listen.environment().put("PEERLINK_TOKEN", jwt);
         assertThat(CommandResult.run(listen, home, new byte[0]).assertStatus(0).output())
                 .contains("fay : hello");
@@ -158,7 +157,7 @@ final class IssuerNamesIT {
     }
 
     private CommandResult admin(String... arguments) throws Exception {
-        ProcessBuilder command = ShellProcess.prepare(CLUSTER.servers(), home, "admin");
+        ProcessBuilder command = ShellProcess.prepare(ROUTER.servers(), home, "admin");
         command.command().addAll(List.of(arguments));
         return CommandResult.run(command, home, new byte[0]);
     }

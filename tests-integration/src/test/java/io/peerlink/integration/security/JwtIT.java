@@ -68,6 +68,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** JWTs on every gRPC method for peers, in the SDK and on the command line. */
 @Tag("parallel")
+@Tag("extended")
 final class JwtIT {
     private static final TestIssuer SHOP = new TestIssuer("shop");
     private static final TestIssuer FORUM = new TestIssuer("forum");

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Checks with strace that the command line syncs key files, so that they survive a power cut. */
 @Tag("parallel")
+@Tag("extended")
 final class KeyFilesIT {
     private static final Path STRACE = Path.of("/usr/bin/strace");
     private static final long PATIENCE_SECONDS = 120;

@@ -48,6 +48,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Operator tokens in the admin SDK, on the command line and on every operator call. */
 @Tag("parallel")
+@Tag("extended")
 final class OperatorTokenIT {
     private static final Duration HOUR = Duration.ofHours(1);
     private static final Path LAPTOP = temporaryDirectory();

@@ -42,6 +42,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests three routers that use TLS with clients and with each other: trust decisions, and certificate renewal without a restart. */
 @Tag("parallel")
+@Tag("extended")
 final class TlsIT {
     @RegisterExtension
     static final TestCluster CLUSTER = TestCluster.ofThree().withTls();

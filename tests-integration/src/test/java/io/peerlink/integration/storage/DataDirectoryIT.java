@@ -22,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests which data directories a router accepts, and its errors for the others. */
 @Tag("parallel")
+@Tag("extended")
 final class DataDirectoryIT {
     private static final int FAILED = 1;
     private static final int USAGE = 2;

@@ -27,6 +27,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** On a nearly full disk, new messages are refused with a clear code and other requests continue. Freeing space restores sends. */
 @Tag("parallel")
+@Tag("extended")
 final class LowDiskSpaceIT {
     private static final int MIB = 1 << 20;
 

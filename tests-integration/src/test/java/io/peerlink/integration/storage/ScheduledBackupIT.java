@@ -27,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Restores a backup that a router took by itself. */
 @Tag("parallel")
+@Tag("extended")
 final class ScheduledBackupIT {
     @TempDir
     private Path directory;

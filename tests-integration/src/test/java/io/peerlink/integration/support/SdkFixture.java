@@ -30,10 +30,10 @@ public abstract class SdkFixture {
     /** The errors that the clients' listeners received, except handler failures. */
     public final List<PeerLinkException> errors = new CopyOnWriteArrayList<>();
 
-    private final TestCluster cluster;
+    private final Routers cluster;
     private final List<PeerLinkClient> clients = new ArrayList<>();
 
-    public SdkFixture(TestCluster cluster) {
+    public SdkFixture(Routers cluster) {
         this.cluster = cluster;
     }
 

@@ -46,11 +46,11 @@ import org.junit.jupiter.api.extension.ExtensionContext;
  * }</pre>
  *
  * <p>The cluster starts before the first test. Before each later test, it resumes paused routers, restarts dead ones and waits for a
- * leader. After a failure, it prints the end of each router's log and keeps the directory. It kills all processes at the end, and
+ * leader. After a failure, it reports the end of each router's log and keeps the directory. It kills all processes at the end, and
  * also when the JVM is stopped. Not thread-safe.
  */
 public final class TestCluster
-        implements BeforeAllCallback, BeforeEachCallback, AfterTestExecutionCallback, AfterAllCallback {
+        implements Routers, BeforeAllCallback, BeforeEachCallback, AfterTestExecutionCallback, AfterAllCallback {
     public static final Duration PATIENCE = Duration.ofSeconds(60);
     private static final Duration POLL = Duration.ofMillis(100);
     private static final List<String> HOSTS = List.of("127.0.0.1");
@@ -171,11 +171,15 @@ public final class TestCluster
 
     @Override
     public void afterTestExecution(ExtensionContext context) {
-        if (context.getExecutionException().isPresent()) {
+        context.getExecutionException().ifPresent(failure -> {
             failed = true;
-            System.out.println("=== " + context.getDisplayName() + " failed; router logs follow");
-            cluster().routers().forEach(TestCluster::printLog);
-        }
+            // Maven shows a failure on the console, but writes the test's output to a file.
+            for (LocalRouter router : routers()) {
+                AssertionError log = new AssertionError(logTail(router));
+                log.setStackTrace(new StackTraceElement[0]);
+                failure.addSuppressed(log);
+            }
+        });
     }
 
     @Override
@@ -191,14 +195,13 @@ public final class TestCluster
         }
     }
 
-    private static void printLog(LocalRouter router) {
+    private static String logTail(LocalRouter router) {
         try {
             List<String> lines = Files.readAllLines(router.log());
-            System.out.println(
-                    "--- " + router.id() + (router.isRunning() ? "" : " (not running)") + ", " + router.log());
-            lines.stream().skip(Math.max(0, lines.size() - LOG_TAIL_LINES)).forEach(System.out::println);
+            return router.id() + (router.isRunning() ? "" : " (not running)") + ", " + router.log() + "\n"
+                    + String.join("\n", lines.subList(Math.max(0, lines.size() - LOG_TAIL_LINES), lines.size()));
         } catch (IOException e) {
-            System.out.println("--- " + router.id() + " has no readable log: " + e);
+            return router.id() + " has no readable log: " + e;
         }
     }
 
@@ -230,7 +233,7 @@ public final class TestCluster
         return Objects.requireNonNull(certificates, "withTls() was not asked for");
     }
 
-    /** Client addresses of all routers. */
+    @Override
     public List<String> servers() {
         return cluster().servers();
     }

@@ -61,6 +61,7 @@ final class ConsoleIT {
     }
 
     @Test
+    @Tag("extended")
     void operatorsManageTheCluster() throws Exception {
         run("operator.js", CLUSTER.leader());
     }

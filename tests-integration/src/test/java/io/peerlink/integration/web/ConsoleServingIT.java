@@ -33,6 +33,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The console's static files, and the origins that let its page use every router. */
 @Tag("parallel")
+@Tag("extended")
 final class ConsoleServingIT {
     @RegisterExtension
     static final TestCluster CLUSTER = TestCluster.ofThree().withWeb();

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Reads the inbox of a router that responds to each command well before it has written the command's effect. */
 @Tag("parallel")
+@Tag("extended")
 final class InboxConsistencyIT {
     @RegisterExtension
     static final TestCluster CLUSTER = TestCluster.ofOne()

@@ -44,6 +44,7 @@ final class JavaScriptClientIT {
     }
 
     @Test
+    @Tag("extended")
     void theClientLivesThroughAFailover() throws Exception {
         runAndExpectLeaderKill("cluster.js", "nothing is lost or doubled");
     }
@@ -54,11 +55,13 @@ final class JavaScriptClientIT {
     }
 
     @Test
+    @Tag("extended")
     void schedulesCancellationAndErasureWork() throws Exception {
         assertThat(runWithRouters("withdrawing.js", CLUSTER.leader())).contains("a peer erases itself", "# fail 0");
     }
 
     @Test
+    @Tag("extended")
     void membershipsTokensAndOrderKeysWork() throws Exception {
         assertThat(runWithRouters("managing.js", CLUSTER.leader())).contains("blocks its order key", "# fail 0");
     }
@@ -111,6 +114,7 @@ final class JavaScriptClientIT {
     }
 
     @Test
+    @Tag("extended")
     void strictTypeScriptCompilesWithTheInstalledTarball() throws Exception {
         Path compiler = PACKAGE.resolve("node_modules/.bin/tsc");
         Tools.require(Files.exists(compiler), "the npm packages are not installed; run npm ci in client/js");

@@ -32,6 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A router behind a real nginx, with {@code ops/nginx.conf} and with common mistakes. */
 @Tag("parallel")
+@Tag("extended")
 final class NginxIT {
     @RegisterExtension
     static final TestCluster CLUSTER = TestCluster.ofOne()

@@ -33,6 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A loopback router without operators, outside development mode, behind a real nginx or HAProxy on the same host. */
 @Tag("parallel")
+@Tag("extended")
 final class ReverseProxyIT {
     private static final int WEB_PORT = ProxyProcess.freePort();
     private static final String TRUSTED = "connections.trusted-proxies = [\"127.0.0.1\"]";

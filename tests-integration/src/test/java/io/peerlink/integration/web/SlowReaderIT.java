@@ -14,6 +14,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** A response may take longer to read than {@code connections.idle}. */
 @Tag("parallel")
+@Tag("extended")
 final class SlowReaderIT {
     @RegisterExtension
     static final TestCluster CLUSTER =

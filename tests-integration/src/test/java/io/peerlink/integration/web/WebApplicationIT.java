@@ -37,6 +37,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Back ends, rooms and webhooks, through a follower. */
 @Tag("parallel")
+@Tag("extended")
 final class WebApplicationIT {
     private static final TestIssuer SHOP = new TestIssuer("shop");
     private static final TestIssuer BANK = new TestIssuer("bank");

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The conversation list, the directory and signals, through a follower. */
 @Tag("parallel")
+@Tag("extended")
 final class WebChatIT {
     private static final TestIssuer SHOP = new TestIssuer("shop");
 

@@ -25,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The web ports of three routers: the documented examples at each, and a failover. */
 @Tag("parallel")
+@Tag("extended")
 final class WebClusterIT {
     @RegisterExtension
     static final TestCluster CLUSTER = TestCluster.ofThree().withWeb();

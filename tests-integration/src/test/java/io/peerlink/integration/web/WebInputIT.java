@@ -8,6 +8,7 @@ import io.peerlink.client.PeerLinkClient;
 import io.peerlink.client.Worker;
 import io.peerlink.client.identity.ApiToken;
 import io.peerlink.integration.support.CommandResult;
+import io.peerlink.integration.support.InProcessRouter;
 import io.peerlink.integration.support.ShellProcess;
 import io.peerlink.integration.support.TestCluster;
 import io.peerlink.integration.support.web.WebClient;
@@ -27,9 +28,9 @@ final class WebInputIT {
     private static final String LATIN_1 = "text/plain; charset=ISO-8859-1";
 
     @RegisterExtension
-    static final TestCluster CLUSTER = TestCluster.ofOne().withWeb();
+    static final InProcessRouter ROUTER = InProcessRouter.own();
 
-    private final WebClient web = WebClient.of(CLUSTER.leader());
+    private final WebClient web = ROUTER.web();
 
     @Test
     void everyReaderHonoursTheDeclaredCharset(@TempDir Path home) throws Exception {
@@ -43,7 +44,7 @@ final class WebInputIT {
         assertThat(inbox.column("items", "text")).containsExactly(TEXT, TEXT);
         assertThat(inbox.column("items", "body_base64")).startsWith("R3L832U=");
 
-        ProcessBuilder history = ShellProcess.prepare(CLUSTER.servers(), home, "-o", "json", "history", "ann");
+        ProcessBuilder history = ShellProcess.prepare(ROUTER.servers(), home, "-o", "json", "history", "ann");
         history.environment().put("PEERLINK_TOKEN", ann.token());
         assertThat(CommandResult.run(history, home, new byte[0]).assertStatus(0).output())
                 .contains(TEXT, "R3L832U=");
@@ -51,7 +52,7 @@ final class WebInputIT {
         CompletableFuture<String> message = new CompletableFuture<>();
         CompletableFuture<String> job = new CompletableFuture<>();
         try (PeerLinkClient client = PeerLinkClient.builder()
-                .servers(CLUSTER.servers())
+                .servers(ROUTER.servers())
                 .token(ApiToken.of(ann.token()))
                 .build()
                 .connect()) {

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The operator routes behind the console. Requests go to a follower, which relays them. */
 @Tag("parallel")
+@Tag("extended")
 final class WebInspectionIT {
     private static final Identity OLIVE = Identity.generate("olive");
     private static final TestIssuer ISSUER = new TestIssuer("app");

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The web port enforces the connection, memory, session and rate limits of the gRPC port. */
 @Tag("parallel")
+@Tag("extended")
 final class WebLimitsIT {
     @RegisterExtension
     static final TestCluster CLUSTER = TestCluster.ofOne()

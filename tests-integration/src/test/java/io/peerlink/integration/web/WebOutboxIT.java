@@ -26,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Schedules, cancellation, retraction, queue administration and erasure, through a follower. */
 @Tag("parallel")
+@Tag("extended")
 final class WebOutboxIT {
     @RegisterExtension
     static final TestCluster CLUSTER = TestCluster.ofThree()

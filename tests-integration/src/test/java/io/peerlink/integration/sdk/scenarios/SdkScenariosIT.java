@@ -30,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Runs {@code sdk-scenarios.txt} with each SDK, concurrently and against one router. */
 @Tag("parallel")
+@Tag("extended")
 final class SdkScenariosIT {
     @RegisterExtension
     static final TestCluster CLUSTER =

@@ -26,6 +26,10 @@ public record WebClient(HttpClient http, String base, String token) {
         return new WebClient(PLAIN, "http://" + router.webAddress(), "");
     }
 
+    public static WebClient of(URI base) {
+        return new WebClient(PLAIN, base.toString(), "");
+    }
+
     public WebClient at(LocalRouter router) {
         return new WebClient(http, base.replaceFirst("//.*", "//" + router.webAddress()), token);
     }
