@@ -15,8 +15,7 @@ final class JobRecords {
     /** The attempts in the final status. */
     final List<Event> attempts = new ArrayList<>();
 
-    @Nullable
-    Event status;
+    @Nullable Event status;
 
     boolean isTrimmed;
     boolean mayBeCancelled;
@@ -46,8 +45,7 @@ final class JobRecords {
     }
 
     /** Returns the result that the final status has for a worker's record, or null if that worker has no such attempt. */
-    @Nullable
-    Result storedResult(Event ofWorker) {
+    @Nullable Result storedResult(Event ofWorker) {
         return attempts.stream()
                 .filter(attempt -> isSameAttempt(attempt, ofWorker))
                 .findFirst()
