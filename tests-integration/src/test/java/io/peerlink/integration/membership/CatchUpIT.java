@@ -23,8 +23,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** A router is replaced under steady load, over a link on which the checkpoint transfer outlasts the retained log. */
-@Tag("parallel")
+/**
+ * A router is replaced under steady load, over a link on which the checkpoint transfer outlasts the retained log. The class
+ * runs alone, because it expects a lag of less than a second.
+ */
 @Tag("long")
 final class CatchUpIT {
     private static final int BODY_BYTES = 250_000;
