@@ -282,6 +282,7 @@
     </profile>
     <profile>
       <id>extended</id>
+      <activation><property><name>env.CI</name><value>true</value></property></activation>
       <properties><lint.tests>${lint.main}</lint.tests></properties>
     </profile>
     <profile>

@@ -98,6 +98,7 @@
     <profile>
       <!-- Adds the tests tagged "extended" and the short torture run. Continuous integration uses it. -->
       <id>extended</id>
+      <activation><property><name>env.CI</name><value>true</value></property></activation>
       <properties><suite>!long</suite></properties>
     </profile>
     <profile>
