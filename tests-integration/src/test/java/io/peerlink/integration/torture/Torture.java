@@ -48,7 +48,7 @@ public final class Torture implements Callable<Integer> {
     @Option(names = "--groups", description = "groups (default 3)")
     private @Nullable Integer groups;
 
-    @Option(names = "--pace-ms", description = "pause of a peer between two requests (default 20; 10 with a plant)")
+    @Option(names = "--pace-ms", description = "shortest pause between a peer's requests (default 20; 10 with a plant)")
     private @Nullable Integer paceMs;
 
     @Option(names = "--history-seconds", description = "retention.history, so that the routers trim during the run")

@@ -11,7 +11,6 @@ import io.peerlink.integration.torture.history.Stamp;
 import java.time.Duration;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /**
@@ -20,7 +19,7 @@ import java.util.concurrent.locks.LockSupport;
  */
 final class Attacker implements Runnable {
     private static final Duration PATIENCE = Duration.ofSeconds(10);
-    private static final long PAUSE_MS = 150;
+    private static final Duration PACE = Duration.ofMillis(150);
     private static final int KINDS = 5;
 
     private final ClientSettings settings;
@@ -56,7 +55,7 @@ final class Attacker implements Runnable {
             // Rotate through the kinds, so that a short run covers all of them.
             for (int turn = 0; !stopping; turn++) {
                 attack(mallory, turn % KINDS);
-                LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(PAUSE_MS));
+                LockSupport.parkNanos(settings.paced(PACE).toNanos());
             }
         }
     }

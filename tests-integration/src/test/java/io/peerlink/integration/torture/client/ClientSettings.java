@@ -1,6 +1,7 @@
 package io.peerlink.integration.torture.client;
 
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 
 /**
@@ -24,6 +25,11 @@ public record ClientSettings(
         long runId,
         Cast cast,
         int paceMs) {
+    /** Returns a workload's pause between two requests: its usual one, or the peers' pause if that is longer. */
+    Duration paced(Duration usual) {
+        return Duration.ofMillis(Math.max(usual.toMillis(), paceMs));
+    }
+
     /**
      * The numbers of participants.
      *

@@ -29,6 +29,7 @@ public final class JobProducer implements AutoCloseable {
 
     private final PeerLinkClient client;
     private final HistoryWriter history;
+    private final Duration pace;
     private final Set<Long> receipted = ConcurrentHashMap.newKeySet();
     private final Thread thread = new Thread(this::produce, "job-producer");
     private volatile boolean stopping;
@@ -36,6 +37,7 @@ public final class JobProducer implements AutoCloseable {
     /** Connects and creates the queue. */
     public JobProducer(ClientSettings settings, HistoryWriter history) {
         this.history = history;
+        pace = settings.paced(PACE);
         client = TortureQueue.client(settings, "producer").exactStates().build();
         try {
             client.onReceipt(this::record);
@@ -73,7 +75,7 @@ public final class JobProducer implements AutoCloseable {
                     System.err.println("a job was not acknowledged: " + failure);
                 }
             });
-            LockSupport.parkNanos(PACE.toNanos());
+            LockSupport.parkNanos(pace.toNanos());
         }
     }
 

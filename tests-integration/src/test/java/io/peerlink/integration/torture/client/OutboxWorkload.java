@@ -122,7 +122,7 @@ public final class OutboxWorkload implements AutoCloseable {
     }
 
     private void pause(Duration time) {
-        Waiting.isMetWithin(time, () -> !producing);
+        Waiting.isMetWithin(settings.paced(time), () -> !producing);
     }
 
     private boolean readReceipts() {

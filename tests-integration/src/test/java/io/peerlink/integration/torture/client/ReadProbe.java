@@ -61,7 +61,7 @@ public final class ReadProbe implements AutoCloseable {
                                 event(Kind.PROBE_SENT).place(HttpApi.id(sent).sequence()));
                         readers.forEach(Semaphore::release);
                     });
-            LockSupport.parkNanos(PACE.toNanos());
+            LockSupport.parkNanos(settings.paced(PACE).toNanos());
         }
     }
 
