@@ -142,19 +142,23 @@ export class Conversations extends Store {
 
   /** @param {string | undefined} after */
   async #loadPage(after) {
+    const asked = new Map(this.#byName);
     const page = await this.#http.conversations({ after, limit: PAGE });
     /** @type {Conversation[]} */
     const items = page.conversations.map(conversationOf);
-    items.forEach((item) => this.#merge(item));
+    items.forEach((item) => this.#merge(item, asked.get(item.name)?.lastSequence ?? 0));
     this.error = undefined;
     return { cursor: /** @type {string | undefined} */ (page.cursor), newest: items[0]?.activeAt ?? 0, oldest: items.at(-1)?.activeAt ?? 0 };
   }
 
-  /** @param {Conversation} listed */
-  #merge(listed) {
+  /**
+   * @param {Conversation} listed
+   * @param {number} lastWhenAsked the last sequence that was known before the request
+   */
+  #merge(listed, lastWhenAsked) {
     const known = this.#byName.get(listed.name);
     // A live message or a read mark can overtake the response.
-    if (known && listed.lastSequence > 0 && known.lastSequence > listed.lastSequence) return this.refresh();
+    if (known && known.lastSequence > Math.max(listed.lastSequence, lastWhenAsked)) return this.refresh();
     const readUpTo = Math.max(listed.readUpTo, known?.readUpTo ?? 0);
     this.#put({ ...listed, readUpTo, unread: Math.max(0, Math.min(listed.unread, listed.lastSequence - readUpTo)) });
   }

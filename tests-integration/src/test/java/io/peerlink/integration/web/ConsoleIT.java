@@ -61,6 +61,11 @@ final class ConsoleIT {
     }
 
     @Test
+    void theConversationListMergesLateResponses() throws Exception {
+        NodeTests.run("console/conversations.js", directory, Map.of());
+    }
+
+    @Test
     @Tag("extended")
     void operatorsManageTheCluster() throws Exception {
         run("operator.js", CLUSTER.leader());
