@@ -119,7 +119,8 @@ export class ChatSession extends Store {
   setReading(name, reading) {
     if (this.#open !== name) return;
     this.#reading = reading;
-    this.#markOpenRead();
+    // A render can run between a message's handler and its confirmation. A read mark covers only confirmed messages.
+    setTimeout(() => this.#markOpenRead());
   }
 
   /**
