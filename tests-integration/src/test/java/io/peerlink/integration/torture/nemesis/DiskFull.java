@@ -8,6 +8,7 @@ import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -48,7 +49,6 @@ final class DiskFull implements Fault {
         small = disk;
         move(chosen, chosen.data(), disk.directory().resolve(chosen.id()));
         stage.restoreCluster();
-        fill(ballast(disk));
     }
 
     private static long size(Path data) {
@@ -78,7 +78,7 @@ final class DiskFull implements Fault {
 
     private static void fill(Path ballast) {
         byte[] piece = new byte[PIECE];
-        try (OutputStream out = Files.newOutputStream(ballast)) {
+        try (OutputStream out = Files.newOutputStream(ballast, StandardOpenOption.CREATE, StandardOpenOption.APPEND)) {
             // The disk fills up before the loop ends.
             for (long written = 0; written < Integer.MAX_VALUE; written += PIECE) {
                 out.write(piece);
@@ -88,9 +88,15 @@ final class DiskFull implements Fault {
         }
     }
 
+    /** Fills the disk on every poll, because the router can free space at any time, for example by discarding a partial checkpoint. */
     @Override
     public boolean verify(Stage stage) {
-        return small != null && small.room() == 0;
+        Disk disk = small;
+        if (disk == null) {
+            return false;
+        }
+        fill(ballast(disk));
+        return disk.room() == 0;
     }
 
     /** Long enough for the router to attempt a checkpoint, which needs space. */
