@@ -39,6 +39,8 @@
     <!-- The compiler's argument for Error Prone. It is slow, so only the extended and long suites apply it to the tests. -->
     <lint.main>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/generated-.* -Xep:MissingSummary:OFF -Xep:FutureReturnValueIgnored:OFF -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:CheckOptionalEmptiness=true -XepOpt:NullAway:CustomInitializerAnnotations=org.openjdk.jmh.annotations.Setup</lint.main>
     <lint.tests/>
+    <!-- The tag of the unit tests that only the extended and long suites run. -->
+    <unit.excluded>extended</unit.excluded>
     <!-- Skips the release archive and the SDK's sources and Javadoc jars, which the first-use build does not need. -->
     <release.skip>false</release.skip>
     <!-- JVM options of test processes, which end before the optimising compiler pays for itself. -->
@@ -176,6 +178,7 @@
           <configuration>
             <trimStackTrace>false</trimStackTrace>
             <argLine>${short.life}</argLine>
+            <excludedGroups>${unit.excluded}</excludedGroups>
             <!-- Where a module allows it, classes run two at a time, as many wait for clocks and disks. -->
             <properties><configurationParameters>
               junit.jupiter.execution.parallel.enabled = ${classes.beside}
@@ -283,11 +286,11 @@
     <profile>
       <id>extended</id>
       <activation><property><name>env.CI</name><value>true</value></property></activation>
-      <properties><lint.tests>${lint.main}</lint.tests></properties>
+      <properties><lint.tests>${lint.main}</lint.tests><unit.excluded/></properties>
     </profile>
     <profile>
       <id>long</id>
-      <properties><lint.tests>${lint.main}</lint.tests></properties>
+      <properties><lint.tests>${lint.main}</lint.tests><unit.excluded/></properties>
     </profile>
     <profile>
       <!-- Fuzz tests make up new input, each for so long, instead of running what was kept; and no other test runs. -->

@@ -27,12 +27,15 @@ import org.slf4j.LoggerFactory;
  * a connection that broke silently. This class sends a cheap read index request to each router that is not otherwise in
  * contact, and replaces the connection of one that does not reply. It runs on the caller's thread, which may block for
  * some seconds while an old connection closes.
+ *
+ * <p>A leader replaces a silent follower's connections without a probe. Heartbeats have their own connection, which a probe does not test,
+ * and gRPC waits forever for a handshake whose reset was lost.
  */
 // Ratis workaround: idle-connections
 final class VoterConnectionKeepalive {
     private static final Logger LOGGER = LoggerFactory.getLogger(VoterConnectionKeepalive.class);
     private static final long PROBE_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(2);
-    /** A follower that replied to the leader within this time needs no probe. It is also the leader's probe interval. */
+    /** The silence after which the leader reconnects to a follower. It is also the interval of the leader's checks. */
     private static final long SILENT_MS = 10_000;
 
     private final RaftServer server;
@@ -50,32 +53,43 @@ final class VoterConnectionKeepalive {
     }
 
     /**
-     * Probes the other routers, unless the last probe was recent.
+     * Checks the connections to the other routers, unless the last check was recent.
      *
      * @param leader the leader that this router follows, which needs no probe; null if there is none or this router is the leader
      */
     void probe(RaftServer.Division division, @Nullable RaftPeerId leader) {
         long now = nanos.getAsLong();
-        long pause = division.getInfo().isLeader() ? TimeUnit.MILLISECONDS.toNanos(SILENT_MS) : PROBE_INTERVAL_NANOS;
+        boolean leads = division.getInfo().isLeader();
+        long pause = leads ? TimeUnit.MILLISECONDS.toNanos(SILENT_MS) : PROBE_INTERVAL_NANOS;
         if (now - lastNanos < pause) {
             return;
         }
         lastNanos = now;
-        Set<RaftPeerId> responsive = RaftMembers.responsive(division, SILENT_MS);
+        // Long election timeouts also space out the heartbeats.
+        long silentMs = Math.max(SILENT_MS, 2L * division.properties().maxRpcTimeoutMs());
+        Set<RaftPeerId> responsive = RaftMembers.responsive(division, silentMs);
         unreachable.removeAll(responsive);
         for (RaftPeer peer : RaftMembers.current(division.getRaftConf())) {
             if (!peer.getId().equals(leader)
                     && !peer.getId().equals(server.getId())
                     && !responsive.contains(peer.getId())) {
-                probe(division, peer);
+                if (leads) {
+                    reconnect(peer);
+                } else {
+                    probe(division, peer);
+                }
             }
         }
     }
 
+    /** Replaces the router's channels. A failed channel backs off exponentially, whereas a new one connects immediately. */
+    private void reconnect(RaftPeer router) {
+        server.getServerRpc().handleException(router.getId(), new IOException("not reached"), true);
+    }
+
     private void probe(RaftServer.Division division, RaftPeer router) {
         if (unreachable.remove(router.getId())) {
-            // Replace the channel. A failed channel backs off exponentially, whereas a new one connects immediately.
-            server.getServerRpc().handleException(router.getId(), new IOException("not reached"), true);
+            reconnect(router);
         }
         RaftRpcRequestProto envelope = RaftRpcRequestProto.newBuilder()
                 .setRequestorId(server.getId().toByteString())

@@ -21,6 +21,7 @@ import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.DivisionInfo;
+import org.apache.ratis.server.DivisionProperties;
 import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.RaftServerRpc;
@@ -42,6 +43,7 @@ final class VoterConnectionKeepaliveTest {
             CompletableFuture.completedFuture(ReadIndexReplyProto.getDefaultInstance());
     private @Nullable VoterConnectionKeepalive keepalive;
     private long nanos;
+    private int electionTimeoutMs = 1_000;
     private RoleInfoProto role = RoleInfoProto.getDefaultInstance();
 
     private static RaftPeer peer(String id) {
@@ -93,6 +95,10 @@ final class VoterConnectionKeepaliveTest {
                                 none -> info,
                                 "getRaftConf",
                                 none -> configuration,
+                                "properties",
+                                none -> Stubs.of(
+                                        DivisionProperties.class,
+                                        Map.of("maxRpcTimeoutMs", unused -> electionTimeoutMs)),
                                 "getGroup",
                                 none -> group)),
                 leader);
@@ -111,16 +117,28 @@ final class VoterConnectionKeepaliveTest {
         assertThat(probed).containsExactly("n2", "n3");
     }
 
-    /** The silent follower's connection may have broken unnoticed. */
+    /** A probe could succeed although the separate connection for heartbeats is stuck. */
     @Test
-    void leaderProbesSilentFollowers() {
+    void leaderReconnectsToSilentFollowers() {
         role = RoleInfoProto.newBuilder()
                 .setLeaderInfo(LeaderInfoProto.newBuilder()
                         .addFollowerInfo(follower("n2", 500))
                         .addFollowerInfo(follower("n3", 11_000)))
                 .build();
         runProbe(null);
-        assertThat(probed).containsExactly("n3");
+        assertThat(reconnected).containsExactly(RaftPeerId.valueOf("n3"));
+    }
+
+    @Test
+    void leaderAllowsForLongElectionTimeouts() {
+        electionTimeoutMs = 30_000;
+        role = RoleInfoProto.newBuilder()
+                .setLeaderInfo(LeaderInfoProto.newBuilder()
+                        .addFollowerInfo(follower("n2", 11_000))
+                        .addFollowerInfo(follower("n3", 61_000)))
+                .build();
+        runProbe(null);
+        assertThat(reconnected).containsExactly(RaftPeerId.valueOf("n3"));
     }
 
     /** The address may lead nowhere, or to another router, a router of another cluster, or another service. */
