@@ -16,7 +16,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -43,8 +45,8 @@ public final class LocalCluster implements AutoCloseable {
     private final Path home;
     private final Path directory;
     private final String extraConfig;
-    /** The entries of the {@code routers} list in each configuration. */
-    private final StringBuilder addresses = new StringBuilder();
+    /** The entries of the {@code routers} list in each new configuration, by router id. */
+    private final Map<String, String> entries = new LinkedHashMap<>();
 
     private final List<LocalRouter> routers = new ArrayList<>();
     private RouterTrust trust = RouterTrust.plainText();
@@ -95,9 +97,8 @@ public final class LocalCluster implements AutoCloseable {
 
     /** Configures a replacement for a stopped router, with the same addresses and a new data directory. */
     public LocalRouter prepareSuccessor(LocalRouter replaced, String id) {
-        String before = "id = \"" + replaced.id() + "\"";
-        int at = addresses.indexOf(before);
-        addresses.replace(at, at + before.length(), "id = \"" + id + "\"");
+        entries.remove(replaced.id());
+        addEntry(id, replaced.addresses(), replaced.place());
         try {
             return prepare(id, replaced.addresses(), replaced.place());
         } catch (IOException e) {
@@ -142,9 +143,7 @@ public final class LocalCluster implements AutoCloseable {
                         host + ":" + ports.get(PORTS * i + 1),
                         host + ":" + ports.get(PORTS * i + 2),
                         host + ":" + ports.get(PORTS * i + 3));
-                addresses.append(String.format(
-                        "    { id = \"%s\", client = \"%s\", raft = \"%s\"%s }%n",
-                        ids.get(i), here.client(), here.raft(), places.get(i).listener() ? ", role = listener" : ""));
+                addEntry(ids.get(i), here, places.get(i));
                 listening.add(here);
             }
             for (int i = 0; i < ids.size(); i++) {
@@ -153,6 +152,13 @@ public final class LocalCluster implements AutoCloseable {
         } catch (IOException e) {
             throw new UncheckedIOException("cannot prepare routers in " + directory, e);
         }
+    }
+
+    private void addEntry(String id, LocalRouter.Addresses listening, RouterPlacement place) {
+        String entry = String.format(
+                "    { id = \"%s\", client = \"%s\", raft = \"%s\"%s }%n",
+                id, listening.client(), listening.raft(), place.listener() ? ", role = listener" : "");
+        entries.put(id, entry);
     }
 
     /** Disables the rate and size limits, which would interfere with demos and benchmarks. */
@@ -164,6 +170,7 @@ public final class LocalCluster implements AutoCloseable {
         LocalRouter router = new LocalRouter(id, listening, directory, home.resolve("bin/peerlink-server"), place);
         int httpPort =
                 Integer.parseInt(listening.http().substring(listening.http().lastIndexOf(':') + 1));
+        String addresses = String.join("", entries.values());
         String config = "peerlink {\n  router-id = \"" + id + "\"\n  data-dir = \"" + router.data()
                 + "\"\n  http { bind = \"" + place.host() + "\", port = " + httpPort + " }\n  routers = [\n" + addresses
                 + "  ]\n" + UNLIMITED + extraConfig + "\n}\n";
@@ -175,10 +182,11 @@ public final class LocalCluster implements AutoCloseable {
         return router;
     }
 
-    /** Kills a router and stops managing it, for example after its removal from the cluster. Its files are kept. */
+    /** Kills a router and stops managing it, for example after its removal from the cluster. Its files are kept. New configurations omit it. */
     public void forget(LocalRouter router) {
         router.kill();
         routers.remove(router);
+        entries.remove(router.id());
     }
 
     /** Returns the distribution directory, which the start scripts pass in {@code PEERLINK_HOME}. */
