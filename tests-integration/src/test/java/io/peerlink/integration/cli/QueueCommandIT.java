@@ -221,6 +221,9 @@ final class QueueCommandIT {
                 .contains("\"order_key\":\"c7\"", "\"blocked_by\":\"keyed/1\"");
         assertThat(cli.run("kim trace keyed/1")).anyMatch(line -> line.endsWith("leased kim pod-3"));
         cli.run("kim queue update keyed --on-dead continue");
-        assertThat(cli.json("kim queue ls").toString()).contains("\"ready\":1", "\"on_dead\":\"continue\"");
+        // The next tick releases the key.
+        await().atMost(TestCluster.PATIENCE)
+                .untilAsserted(() -> assertThat(cli.json("kim queue ls").toString())
+                        .contains("\"ready\":1", "\"on_dead\":\"continue\""));
     }
 }
