@@ -132,6 +132,35 @@ final class JobCheckerTest {
     }
 
     @Test
+    void onlyACancellationMayPurgeADeadLetter() {
+        ran(0, 1, REJECTED);
+        ended(State.FAILED, 1, Receipt.Kind.FAILED, 0);
+        assertViolates("I22");
+        events.set(0, JobEvents.sent(JOB, 0, true));
+        assertViolates();
+        assertThat(Checker.check(events).jobs().toString()).contains(" 1 failed");
+    }
+
+    @Test
+    void aCancelledJobFailsBeforeTheAttemptLimit() {
+        events.set(0, JobEvents.sent(JOB, 0, true));
+        ran(0, 1, RELEASED);
+        ended(State.FAILED, 1, Receipt.Kind.FAILED, 0);
+        assertViolates("I22");
+    }
+
+    @Test
+    void aDeadLetterMayBeTrimmedOnlyAfterACancellation() {
+        events.add(Event.of(Kind.RETENTION, Op.NONE, -1, 0, 0).extra(1));
+        started(0, 1, REJECTED);
+        events.add(JobEvents.receipt(JOB, Receipt.Kind.FAILED, 0));
+        events.add(JobEvents.trimmed(JOB));
+        assertViolates("I22");
+        events.set(0, JobEvents.sent(JOB, 0, true));
+        assertViolates();
+    }
+
+    @Test
     void aJobMayFailAtTheAttemptLimit() {
         releaseAndFail(ATTEMPTS_MAX);
         assertViolates();

@@ -52,8 +52,8 @@ public final class JobCounts {
     @Override
     public String toString() {
         return "queue: " + acknowledged + " jobs acknowledged, " + count(State.CONFIRMED) + " confirmed, "
-                + count(State.DEAD) + " failed, " + count(State.EXPIRED) + " expired, " + count(State.CANCELLED)
-                + " cancelled, "
+                + (count(State.DEAD) + count(State.FAILED)) + " failed, " + count(State.EXPIRED) + " expired, "
+                + count(State.CANCELLED) + " cancelled, "
                 + (trimmed == 0 ? "" : trimmed + " trimmed, ") + started
                 + " attempts started, " + timedOut + " leases timed out, " + notCounted + " results did not count";
     }

@@ -53,7 +53,7 @@ final class JobsEndOnce extends Invariant {
         }
     }
 
-    /** Only the receipt and the workers' records remain of a trimmed job. A dead letter is never trimmed. */
+    /** Only the receipt and the workers' records remain of a trimmed job. A dead letter stays until it is purged. */
     private void checkTrimmed(Ledger ledger, JobRecords job) {
         if (!ledger.trims()) {
             violated(() -> job + " is gone, although the run keeps all history");
@@ -62,9 +62,8 @@ final class JobsEndOnce extends Invariant {
         } else {
             Receipt.Kind kind = Codes.receipt(job.receipts.get(0).code());
             boolean confirmed = job.starts.stream().anyMatch(start -> JobEvents.result(start) == Result.CONFIRMED);
-            if (kind == Receipt.Kind.FAILED
-                    || (kind == Receipt.Kind.CANCELLED && !job.mayBeCancelled)
-                    || (kind == Receipt.Kind.DELIVERED && !confirmed)) {
+            boolean needsCancellation = kind == Receipt.Kind.FAILED || kind == Receipt.Kind.CANCELLED;
+            if ((needsCancellation && !job.mayBeCancelled) || (kind == Receipt.Kind.DELIVERED && !confirmed)) {
                 violated(() -> job + " was trimmed with the receipt " + kind);
             }
         }
@@ -80,13 +79,15 @@ final class JobsEndOnce extends Invariant {
         Result last = count == 0 ? null : JobEvents.result(attempts.get(count - 1));
         boolean failed = last == Result.RELEASED || last == Result.TIMED_OUT;
         boolean exhausted = count >= JobEvents.ATTEMPTS_MAX;
+        boolean dead = last == Result.REJECTED || (failed && exhausted);
         return switch (JobEvents.state(status)) {
             case CONFIRMED -> last == Result.CONFIRMED;
-            case DEAD -> last == Result.REJECTED || (failed && exhausted);
+            case DEAD -> dead;
             case EXPIRED -> (count == 0 || (failed && !exhausted)) && status.hash() >= status.extra();
             case CANCELLED -> job.mayBeCancelled && last != Result.CONFIRMED;
-            // FAILED needs a purge or the queue's deletion, and the harness does neither.
-            case READY, DELAYED, LEASED, FAILED -> false;
+            // A cancellation that arrives after the job has failed purges the dead letter.
+            case FAILED -> dead && job.mayBeCancelled;
+            case READY, DELAYED, LEASED -> false;
         };
     }
 
