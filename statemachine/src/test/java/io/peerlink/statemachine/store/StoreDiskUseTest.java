@@ -85,17 +85,20 @@ final class StoreDiskUseTest {
     /** The MANIFEST names the first and last key of every flushed file, so long keys fill it with few flushes. */
     @Test
     void theManifestDoesNotGrowWithEveryFlush() {
-        Path live = directory.resolve("live");
-        try (RocksStore store = RocksStore.open(live)) {
-            for (int i = 0; i < 120; i++) {
+        Path copy = directory.resolve("copy");
+        try (RocksStore store = RocksStore.open(directory.resolve("live"))) {
+            for (int round = 0; round < 40; round++) {
                 commit(store, rows -> rows.put(TABLE, new byte[20_000], BytesValue.getDefaultInstance()));
-                checkpoint(store);
-            }
+                // The limit rises with the number of live files. A purge leaves one, without a background compaction.
+                assertThat(store.purge(round, Long.MAX_VALUE)).isTrue();
+                // Unlike a checkpoint, the live directory can still hold a replaced MANIFEST.
+                store.copyTo(copy);
 
-            File[] manifests = live.toFile().listFiles((parent, name) -> name.startsWith("MANIFEST"));
-            assertThat(manifests)
-                    .isNotEmpty()
-                    .allSatisfy(file -> assertThat(file.length()).isLessThan(3_000_000));
+                File[] manifests = copy.toFile().listFiles((parent, name) -> name.startsWith("MANIFEST"));
+                assertThat(manifests).hasSize(1);
+                assertThat(manifests[0].length()).as("round %d", round).isLessThan(1_200_000);
+                CheckpointFiles.delete(copy);
+            }
         }
     }
 
