@@ -58,7 +58,7 @@ final class RocksSettings implements AutoCloseable {
                 .setKeepLogFileNum(2)
                 .setMaxLogFileSize(4 * MIB)
                 // Every flush appends to the MANIFEST, and every checkpoint copies it. By default it grows to 1 GiB.
-                // RocksDB rewrites it at this size or at six times its size after the last rewrite, if that is more.
+                // RocksDB rewrites the MANIFEST at 1 MiB or at six times its compacted size, whichever is larger.
                 .setMaxManifestFileSize(MIB)
                 .setStatsDumpPeriodSec(0);
         handles.push(database);
