@@ -8,7 +8,9 @@ import com.google.gson.JsonObject;
 import io.peerlink.integration.support.web.OpenApi;
 import io.peerlink.server.edge.web.http.Route;
 import io.peerlink.server.edge.web.routes.Routes;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -36,6 +38,43 @@ final class OpenApiTest {
                     .as(route.operation())
                     .isEqualTo(route.access() == Route.Access.OPERATOR);
         });
+    }
+
+    /** A generated client has no parameter or result for a body without a schema. */
+    @Test
+    void everyBodyHasASchema() {
+        JsonObject shared = OpenApi.DOCUMENT.getAsJsonObject("components").getAsJsonObject("responses");
+        Map<String, JsonElement> bodies = new HashMap<>(shared.asMap());
+        OpenApi.operations().forEach((name, operation) -> {
+            Optional.ofNullable(operation.get("requestBody")).ifPresent(body -> bodies.put(name, body));
+            operation.getAsJsonObject("responses").asMap().forEach((status, response) -> {
+                if (!status.equals("101") && !status.equals("204")) {
+                    bodies.put(name + " " + status, response);
+                }
+            });
+        });
+
+        bodies.values().removeIf(body -> hasSchemas(body.getAsJsonObject()));
+        assertThat(bodies.keySet()).isEmpty();
+    }
+
+    @Test
+    void bothHaveTheSameRequestBodies() {
+        assertThat(routes)
+                .allSatisfy(route -> assertThat(
+                                Objects.requireNonNull(OpenApi.operations().get(route.operation()))
+                                        .has("requestBody"))
+                        .as(route.operation())
+                        .isEqualTo(route.rawBody() || !route.fields().isEmpty()));
+    }
+
+    private static boolean hasSchemas(JsonObject body) {
+        JsonObject content = Objects.requireNonNullElseGet(body.getAsJsonObject("content"), JsonObject::new);
+        return body.has("$ref")
+                || (!content.isEmpty()
+                        && content.asMap().values().stream()
+                                .map(media -> media.getAsJsonObject().getAsJsonObject("schema"))
+                                .allMatch(schema -> schema != null && (schema.has("type") || schema.has("$ref"))));
     }
 
     private static List<String> queryParameters(JsonObject operation) {
