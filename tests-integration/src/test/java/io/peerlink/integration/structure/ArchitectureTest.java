@@ -2,6 +2,7 @@ package io.peerlink.integration.structure;
 
 import static com.tngtech.archunit.base.DescribedPredicate.alwaysTrue;
 import static com.tngtech.archunit.base.DescribedPredicate.describe;
+import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
@@ -25,8 +26,11 @@ import io.peerlink.client.RouterTrust;
 import io.peerlink.server.raft.FatalFault;
 import io.peerlink.statemachine.apply.CommandApplier;
 import io.peerlink.statemachine.engine.StateMachine;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Enforces the dependency rules between modules and packages. */
 final class ArchitectureTest {
@@ -238,6 +242,24 @@ final class ArchitectureTest {
                 .callMethod(Runtime.class, "exit", int.class)
                 .orShould()
                 .callMethod(FatalFault.class, "halt", String.class, Throwable.class));
+    }
+
+    /** The SDK and the test kit's router log through the application's SLF4J, which may be version 1.7. */
+    @Test
+    void loggingNeedsNothingThatSlf4j2Added() {
+        Set<String> loggerMethods = Set.of("trace", "debug", "info", "warn", "error");
+        check(noClasses()
+                .that()
+                .haveNameNotMatching(".*\\.(RouterMain|PeerLinkCli)")
+                .should()
+                .dependOnClassesThat(
+                        resideInAPackage("org.slf4j..").and(not(belongToAnyOf(Logger.class, LoggerFactory.class))))
+                .orShould()
+                .accessTargetWhere(describe(
+                        "the method is not in the Logger of SLF4J 1.7",
+                        access -> access.getTargetOwner().isEquivalentTo(Logger.class)
+                                && !loggerMethods.contains(access.getName())
+                                && !access.getName().matches("is\\w+Enabled"))));
     }
 
     @Test

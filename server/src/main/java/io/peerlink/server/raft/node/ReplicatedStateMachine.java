@@ -61,7 +61,6 @@ import org.apache.ratis.util.LifeCycle;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.slf4j.event.Level;
 
 /**
  * Adapts PeerLink's state machine to Ratis. Applying, reinitializing, closing and publishing checkpoints run on Ratis' apply thread. Any
@@ -250,8 +249,12 @@ public final class ReplicatedStateMachine extends BaseStateMachine implements Ch
             backUpConfiguration(checkpoint.position().index());
             long nanos = System.nanoTime() - start;
             counts.checkpointed(nanos);
-            LOGGER.atLevel(nanos > SLOW_CHECKPOINT_NANOS ? Level.INFO : Level.DEBUG)
-                    .log("checkpoint {} taken; apply paused for {} ms", checkpoint.position(), nanos / 1_000_000);
+            String taken = "checkpoint {} taken; apply paused for {} ms";
+            if (nanos > SLOW_CHECKPOINT_NANOS) {
+                LOGGER.info(taken, checkpoint.position(), nanos / 1_000_000);
+            } else {
+                LOGGER.debug(taken, checkpoint.position(), nanos / 1_000_000);
+            }
             return -1;
         } catch (RuntimeException e) {
             throw new IOException("no checkpoint at " + applied, e);
