@@ -31,6 +31,24 @@
   <build>
     <!-- peerlink-server has the same classes, for programs that use those coordinates. -->
     <sourceDirectory>../src/main/java</sourceDirectory>
+    <resources>
+      <!-- The licence texts that must accompany the embedded jars. -->
+      <resource>
+        <directory>../../bin/licenses</directory>
+        <targetPath>META-INF/licenses</targetPath>
+        <includes>
+          <include>*.txt</include>
+        </includes>
+        <!-- Only the command line has these libraries. -->
+        <excludes>
+          <exclude>*GPL-*</exclude>
+          <exclude>*-jline.txt</exclude>
+          <exclude>*-mcp.txt</exclude>
+          <exclude>*-progressbar.txt</exclude>
+          <exclude>*-reactive-streams.txt</exclude>
+        </excludes>
+      </resource>
+    </resources>
     <plugins>
       <plugin>
         <groupId>com.diffplug.spotless</groupId>

@@ -6,10 +6,14 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import java.io.IOException;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -79,8 +83,7 @@ final class BillOfMaterialsIT {
         Path page = DISTRIBUTION.resolve("licenses").resolve("README.md");
         String table = Files.readString(page);
         ROW.matcher(table).results().forEach(row -> {
-            String name = String.valueOf(row.group(1)).replace("*", ".*") + "-\\d.*";
-            assertThat(bare.removeIf(jar -> jar.matches(name)))
+            assertThat(bare.removeIf(jar -> jar.matches(jarPattern(row))))
                     .as("a jar needs the row " + row.group())
                     .isTrue();
         });
@@ -89,6 +92,29 @@ final class BillOfMaterialsIT {
                 .isEmpty();
         assertThat(LINK.matcher(table).results().map(link -> page.resolveSibling(String.valueOf(link.group(1)))))
                 .allSatisfy(text -> assertThat(text).isNotEmptyFile());
+    }
+
+    /** The test kit embeds the router's jars, and travels without the distribution. */
+    @Test
+    void theTestKitCarriesTheLicenceTextsOfItsJars() throws IOException {
+        Path kit =
+                Path.of("../server/testkit/target/peerlink-testkit-" + System.getProperty("peerlink.version") + ".jar");
+        String page = Files.readString(DISTRIBUTION.resolve("licenses/README.md"));
+        try (FileSystem jar = FileSystems.newFileSystem(kit)) {
+            List<String> embedded = List.of(Files.readString(jar.getPath("META-INF/peerlink-router/index"))
+                    .split(" ", -1));
+            // Drops the rows of other jars. The text below the table concerns only the router's jars.
+            String applicable = ROW.matcher(page)
+                    .replaceAll(row -> embedded.stream().anyMatch(name -> name.matches(jarPattern(row))) ? "$0" : "");
+
+            assertThat(LINK.matcher(applicable).results().map(link -> "META-INF/licenses/" + link.group(1)))
+                    .contains("META-INF/licenses/EPL-2.0.txt")
+                    .allSatisfy(text -> assertThat(jar.getPath(text)).isNotEmptyFile());
+        }
+    }
+
+    private static String jarPattern(MatchResult row) {
+        return String.valueOf(row.group(1)).replace("*", ".*") + "-\\d.*";
     }
 
     private static Set<Path> jars() throws IOException {
