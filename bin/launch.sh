@@ -123,6 +123,22 @@ jvm_options() {
   LC_ALL=C tr '\r' '\n' < "$1" | LC_ALL=C sed -e $'1s/^\xef\xbb\xbf//' -e 's/#.*//' | tr -s '[:space:]' '\n' | sed '/^$/d'
 }
 
+# Prints the size in MiB that the last matching JVM option sets, or nothing. $1: a pattern for the option's name. The rest: the options.
+jvm_size_mib() {
+  local pattern="^($1)([0-9]{1,15})([kKmMgG]?)\$" option mib=
+  shift
+  for option in "$@"; do
+    [[ $option =~ $pattern ]] || continue
+    mib=$((10#${BASH_REMATCH[2]}))
+    case ${BASH_REMATCH[3]} in
+      '') mib=$((mib >> 20)) ;;
+      k | K) mib=$((mib >> 10)) ;;
+      g | G) mib=$((mib << 10)) ;;
+    esac
+  done
+  echo "$mib"
+}
+
 # Sets RUNTIME_OPTIONS to the JVM options that depend on the installation. $1: the command. $2: its JVM options from a file, if any.
 find_runtime_options() {
   RUNTIME_OPTIONS=()
