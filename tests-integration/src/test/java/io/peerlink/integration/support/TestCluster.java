@@ -24,10 +24,12 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.extension.AfterAllCallback;
+import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.AfterTestExecutionCallback;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
+import org.opentest4j.TestAbortedException;
 
 /**
  * Runs the distribution's routers as real processes for one test class, on free ports and in their own directory:
@@ -46,11 +48,16 @@ import org.junit.jupiter.api.extension.ExtensionContext;
  * }</pre>
  *
  * <p>The cluster starts before the first test. Before each later test, it resumes paused routers, restarts dead ones and waits for a
- * leader. After a failure, it reports the end of each router's log and keeps the directory. It kills all processes at the end, and
- * also when the JVM is stopped. Not thread-safe.
+ * leader. After a failure in a test, its setup or its teardown, it reports the end of each router's log and keeps the directory. It kills
+ * all processes at the end, and also when the JVM is stopped. Not thread-safe.
  */
 public final class TestCluster
-        implements Routers, BeforeAllCallback, BeforeEachCallback, AfterTestExecutionCallback, AfterAllCallback {
+        implements Routers,
+                BeforeAllCallback,
+                BeforeEachCallback,
+                AfterTestExecutionCallback,
+                AfterEachCallback,
+                AfterAllCallback {
     public static final Duration PATIENCE = Duration.ofSeconds(60);
     private static final Duration POLL = Duration.ofMillis(100);
     private static final List<String> HOSTS = List.of("127.0.0.1");
@@ -62,12 +69,12 @@ public final class TestCluster
     private final int size;
     private final StringBuilder config = new StringBuilder();
     private final Set<String> paused = new HashSet<>();
+    private final Set<Throwable> failures = new HashSet<>();
     private @Nullable LocalCluster cluster;
     private @Nullable Thread onExit;
     private Map<String, String> environment = Map.of();
     private Optional<Identity> operator = Optional.empty();
     private int listeners;
-    private boolean failed;
     private boolean manuallyStarted;
     private boolean tls;
     private boolean web;
@@ -171,27 +178,42 @@ public final class TestCluster
 
     @Override
     public void afterTestExecution(ExtensionContext context) {
-        context.getExecutionException().ifPresent(failure -> {
-            failed = true;
-            // Maven shows a failure on the console, but writes the test's output to a file.
-            for (LocalRouter router : routers()) {
-                AssertionError log = new AssertionError(logTail(router));
-                log.setStackTrace(new StackTraceElement[0]);
-                failure.addSuppressed(log);
-            }
-        });
+        reportFailure(context);
+    }
+
+    /** Covers the failures of setup and teardown, after which JUnit does not call {@link #afterTestExecution}. */
+    @Override
+    public void afterEach(ExtensionContext context) {
+        reportFailure(context);
     }
 
     @Override
     public void afterAll(ExtensionContext context) {
-        LocalCluster closing = cluster();
+        LocalCluster closing = cluster;
+        if (closing == null) {
+            return;
+        }
+        reportFailure(context);
         closing.routers().stream().filter(this::isPaused).forEach(this::resume);
         closing.close();
         if (onExit != null) {
             Runtime.getRuntime().removeShutdownHook(onExit);
         }
-        if (!failed) {
+        if (failures.isEmpty()) {
             closing.delete();
+        }
+    }
+
+    /** Attaches the logs to a new failure, because Maven shows a failure on the console but writes the test's output to a file. */
+    private void reportFailure(ExtensionContext context) {
+        Throwable failure = context.getExecutionException().orElse(null);
+        if (failure == null || failure instanceof TestAbortedException || !failures.add(failure)) {
+            return;
+        }
+        for (LocalRouter router : routers()) {
+            AssertionError log = new AssertionError(logTail(router));
+            log.setStackTrace(new StackTraceElement[0]);
+            failure.addSuppressed(log);
         }
     }
 
