@@ -27,6 +27,7 @@ final class JavaScriptClientIT {
     static final TestCluster CLUSTER = TestCluster.ofThree().withWeb();
 
     private static final Path PACKAGE = Distribution.checkout().resolve("client/js");
+    private static final Path COMPILER = PACKAGE.resolve("node_modules/.bin/tsc");
 
     @TempDir
     private Path directory;
@@ -116,18 +117,17 @@ final class JavaScriptClientIT {
     @Test
     @Tag("extended")
     void strictTypeScriptCompilesWithTheInstalledTarball() throws Exception {
-        Path compiler = PACKAGE.resolve("node_modules/.bin/tsc");
-        Tools.require(Files.exists(compiler), "the npm packages are not installed; run npm ci in client/js");
         Files.copy(PACKAGE.resolve("test/consumer.mts"), directory.resolve("consumer.mts"));
 
         install();
 
-        assertThat(run(compiler
+        assertThat(run(COMPILER
                         + " --strict --noEmit --module nodenext --target es2022 --skipDefaultLibCheck consumer.mts"))
                 .isEmpty();
     }
 
     private void install() throws IOException, InterruptedException {
+        Tools.require(Files.exists(COMPILER), "the npm packages are not installed; run npm ci in client/js");
         Files.writeString(directory.resolve("package.json"), "{}");
         run("npm pack --offline \"$PACKAGE\" && npm install --offline --no-audit --no-fund ./peerlink-*.tgz");
     }
