@@ -41,7 +41,7 @@
     <lint.tests/>
     <!-- The tag of the unit tests that only the extended and long suites run. -->
     <unit.excluded>extended</unit.excluded>
-    <!-- Skips the release archive and the SDK's sources and Javadoc jars, which the first-use build does not need. -->
+    <!-- Skips the release archives and the SDK's sources and Javadoc jars, which the first-use build does not need. -->
     <release.skip>false</release.skip>
     <!-- JVM options of test processes, which end before the optimising compiler pays for itself. -->
     <short.life>-XX:TieredStopAtLevel=1</short.life>

@@ -54,6 +54,15 @@
               <skipAssembly>${release.skip}</skipAssembly>
             </configuration>
           </execution>
+          <execution><id>slim</id><phase>package</phase><goals><goal>single</goal></goals>
+            <configuration>
+              <descriptors><descriptor>slim.xml</descriptor></descriptors>
+              <finalName>peerlink-${project.version}</finalName>
+              <appendAssemblyId>true</appendAssemblyId>
+              <tarLongFileMode>posix</tarLongFileMode>
+              <skipAssembly>${release.skip}</skipAssembly>
+            </configuration>
+          </execution>
         </executions>
       </plugin>
       <plugin>
@@ -63,7 +72,8 @@
                Nor may a file of settings stay that nobody reads any more. -->
           <execution><id>clear</id><phase>prepare-package</phase><goals><goal>run</goal></goals>
             <configuration><target><delete dir="${project.build.directory}/dist/lib"/><delete dir="${project.build.directory}/dist/conf"/>
-              <delete dir="${project.build.directory}/dist/docs"/></target></configuration>
+              <delete dir="${project.build.directory}/dist/docs"/><delete dir="${project.build.directory}/dist/client"/>
+              <delete dir="${project.build.directory}/dist/ops"/><delete dir="${project.build.directory}/dist/proto"/></target></configuration>
           </execution>
           <!-- Says when the build began, to the millisecond, as it may follow a clone at once: what is edited meanwhile is newer. The files carry the reproducible build's fixed time. -->
           <execution><id>stamp</id><phase>package</phase><goals><goal>run</goal></goals>
@@ -76,9 +86,17 @@
           <execution><id>docs</id><phase>prepare-package</phase><goals><goal>run</goal></goals>
             <configuration><target>
               <delete dir="${project.build.directory}/pages"/>
-              <copy todir="${project.build.directory}/pages">
-                <fileset dir="${project.basedir}/.."
-                  includes="README.md,CHANGELOG.md,SECURITY.md,docs/**,ops/**,client/js/src/*,client/js/example/*,client/spring-example/pom.xml,client/spring-example/src/**,client/js/LICENSE,client/js/README.md,client/js/*.json,client/python/*,client/python/src/peerlink/*"/>
+              <copy todir="${project.build.directory}/pages" includeemptydirs="false">
+                <fileset dir="${project.basedir}/..">
+                  <include name="README.md"/><include name="CHANGELOG.md"/><include name="SECURITY.md"/>
+                  <include name="docs/"/><include name="ops/"/>
+                  <!-- Whole directories, so that a new file ships by default. ReleaseArchiveIT compares them with the files in git. -->
+                  <include name="client/js/"/><include name="client/python/"/><include name="client/spring-example/"/>
+                  <exclude name="client/js/test/"/><exclude name="client/python/tests/"/>
+                  <exclude name="**/node_modules/"/><exclude name="**/target/"/><exclude name="client/js/types/"/><exclude name="client/js/*.tgz"/>
+                  <exclude name="client/python/build/"/><exclude name="client/python/dist/"/><exclude name="client/python/.*/"/>
+                  <exclude name="client/python/venv/"/><exclude name="**/*.egg-info/"/><exclude name="**/__pycache__/"/>
+                </fileset>
               </copy>
               <replaceregexp flags="g" encoding="UTF-8" match="(\]\((\.\./)*)client/src/main/proto" replace="\1proto">
                 <fileset dir="${project.build.directory}/pages" includes="**/*.md"/>

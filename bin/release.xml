@@ -1,33 +1,9 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <assembly xmlns="http://maven.apache.org/ASSEMBLY/2.2.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/ASSEMBLY/2.2.0 https://maven.apache.org/xsd/assembly-2.2.0.xsd">
   <id>release</id>
-  <!-- The files that assembly.xml has put into target/dist. Running PeerLink from there can add others, such as data. -->
   <formats><format>tar.gz</format></formats>
+  <componentDescriptors><componentDescriptor>archived-files.xml</componentDescriptor></componentDescriptors>
   <fileSets>
-    <fileSet>
-      <directory>${project.build.directory}/dist</directory>
-      <outputDirectory>.</outputDirectory>
-      <includes><include>bin/*</include></includes>
-      <fileMode>0755</fileMode>
-    </fileSet>
-    <fileSet>
-      <directory>${project.build.directory}/dist</directory>
-      <outputDirectory>.</outputDirectory>
-      <includes>
-        <include>client/**</include>
-        <include>conf/**</include>
-        <include>docs/**</include>
-        <include>lib/**/*.jar</include>
-        <include>lib/native/*</include>
-        <include>licenses/**</include>
-        <include>ops/**</include>
-        <include>proto/**</include>
-        <include>*.json</include>
-        <include>*.md</include>
-        <include>LICENSE</include>
-      </includes>
-      <fileMode>0644</fileMode>
-    </fileSet>
     <fileSet>
       <directory>${project.build.directory}/repository</directory>
       <outputDirectory>repository</outputDirectory>

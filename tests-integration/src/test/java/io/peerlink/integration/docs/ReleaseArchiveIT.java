@@ -8,18 +8,37 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The release archive works on its own, wherever it is unpacked. */
+/** The release archives are complete. {@code tests-integration/acceptance/run} runs the programs and clients in them. */
 @Tag("parallel")
 @Tag("extended")
 final class ReleaseArchiveIT {
     /** {@code optimize} needs about a minute of CPU time, and other tests share the cores. */
     private static final Duration TIMEOUT = Duration.ofMinutes(4);
+
+    private static final String NAME = "peerlink-" + System.getProperty("peerlink.version");
+    private static final Path FULL = Distribution.checkout().resolve("bin/target/" + NAME + ".tar.gz");
+    private static final Path SLIM = FULL.resolveSibling(NAME + "-slim.tar.gz");
+    private static final long SLIM_BYTES_MAX = 200_000_000;
+
+    /** The checkout's directories that the archives hold, except for the clients' own tests. */
+    private static final List<String> SHIPPED = List.of(
+            "client/js",
+            "client/python",
+            "client/spring-example",
+            "conf",
+            "docs",
+            "ops",
+            ":!client/js/test",
+            ":!client/python/tests");
 
     @TempDir
     private Path directory;
@@ -42,12 +61,47 @@ final class ReleaseArchiveIT {
     }
 
     @Test
+    void itHasEverySourceFileOfTheClientsAndNoBuildOutput() throws Exception {
+        List<String> git =
+                new ArrayList<>(List.of("git", "-C", Distribution.checkout().toString()));
+        git.addAll(List.of("ls-files", "--cached", "--others", "--exclude-standard"));
+        git.addAll(SHIPPED);
+        List<String> sources = run(git.toArray(String[]::new)).lines().toList();
+
+        assertThat(files(FULL))
+                .filteredOn(file -> file.matches("(client|conf|docs|ops)/.*"))
+                .containsExactlyInAnyOrderElementsOf(sources);
+    }
+
+    @Test
+    void theSlimArchiveLacksOnlyTheMavenRepository() throws Exception {
+        assertThat(Files.size(SLIM)).isLessThanOrEqualTo(SLIM_BYTES_MAX);
+        assertThat(files(FULL))
+                .anyMatch(file -> file.startsWith("repository/"))
+                .filteredOn(file -> !file.startsWith("repository/"))
+                .containsExactlyInAnyOrderElementsOf(files(SLIM));
+    }
+
+    @Test
+    void theInstallationStepsNameThisVersion() throws IOException {
+        for (String page : List.of("docs/installation.md", "docs/operating.md")) {
+            String text = Files.readString(Distribution.checkout().resolve(page));
+
+            assertThat(Pattern.compile("peerlink-\\d+\\.\\d+\\.\\d+")
+                            .matcher(text)
+                            .results()
+                            .map(MatchResult::group))
+                    .as(page)
+                    .containsOnly(NAME);
+        }
+    }
+
+    @Test
     @Tag("long")
-    void itRunsTheDemoAndCreatesClassArchivesThatTheJvmUses() throws Exception {
+    void itCreatesClassArchivesThatTheJvmUses() throws Exception {
         Path home = unpack();
         String peerlink = home.resolve("bin/peerlink").toString();
 
-        run(peerlink, "demo");
         run(home.resolve("bin/peerlink-server").toString(), "optimize");
 
         assertThat(run("env", "PEERLINK_JAVA_OPTS=-verbose:class", peerlink, "help"))
@@ -55,14 +109,17 @@ final class ReleaseArchiveIT {
     }
 
     private Path unpack() throws IOException, InterruptedException {
-        String name = "peerlink-" + System.getProperty("peerlink.version");
-        run(
-                "tar",
-                "-xzf",
-                Distribution.checkout()
-                        .resolve("bin/target/" + name + ".tar.gz")
-                        .toString());
-        return directory.resolve(name);
+        run("tar", "-xzf", SLIM.toString());
+        return directory.resolve(NAME);
+    }
+
+    /** Returns the paths of an archive's files, below its top directory. */
+    private List<String> files(Path archive) throws IOException, InterruptedException {
+        return run("tar", "-tzf", archive.toString())
+                .lines()
+                .filter(entry -> !entry.endsWith("/"))
+                .map(entry -> entry.substring(NAME.length() + 1))
+                .toList();
     }
 
     private String run(String... command) throws IOException, InterruptedException {
