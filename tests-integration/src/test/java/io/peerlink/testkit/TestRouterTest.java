@@ -11,12 +11,16 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 @ExtendWith(PeerLinkExtension.class)
@@ -38,6 +42,19 @@ final class TestRouterTest {
                 router.webAddress().resolve("/v1/openapi.json").toURL().openStream()) {
             assertThat(description).asString(StandardCharsets.UTF_8).contains("openapi");
         }
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void usesNoPortThatAnOutgoingConnectionCanTake(TestRouter router) throws IOException {
+        String[] range = Files.readAllLines(Path.of("/proc/sys/net/ipv4/ip_local_port_range"))
+                .get(0)
+                .split("\\s+", -1);
+
+        assertThat(List.of(
+                        URI.create("//" + router.address()).getPort(),
+                        router.webAddress().getPort()))
+                .noneMatch(port -> port >= Integer.parseInt(range[0]) && port <= Integer.parseInt(range[1]));
     }
 
     @Test

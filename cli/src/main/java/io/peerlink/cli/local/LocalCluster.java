@@ -7,10 +7,9 @@ import io.peerlink.client.RouterTrust;
 import io.peerlink.client.admin.ClusterClient;
 import io.peerlink.client.admin.RouterInfo;
 import io.peerlink.client.identity.Identity;
+import io.peerlink.net.LocalPorts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -20,9 +19,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicReference;
@@ -35,9 +32,6 @@ import org.jspecify.annotations.Nullable;
  * integration tests use it. Not thread-safe.
  */
 public final class LocalCluster implements AutoCloseable {
-    /** The ports of {@link LocalRouter.Addresses}. */
-    private static final int PORTS = 4;
-
     private static final Duration CALL_LIMIT = Duration.ofSeconds(2);
     /** A digest reads the whole state. */
     private static final Duration DIGEST_LIMIT = Duration.ofMinutes(1);
@@ -49,6 +43,7 @@ public final class LocalCluster implements AutoCloseable {
     private final Map<String, String> entries = new LinkedHashMap<>();
 
     private final List<LocalRouter> routers = new ArrayList<>();
+    private final List<Integer> ports = new ArrayList<>();
     private RouterTrust trust = RouterTrust.plainText();
     private Optional<Identity> operator = Optional.empty();
     private boolean web;
@@ -134,15 +129,11 @@ public final class LocalCluster implements AutoCloseable {
     private void prepareRouters(List<String> ids, List<RouterPlacement> places) {
         try {
             Files.createDirectories(directory);
-            List<Integer> ports = freePorts(PORTS * ids.size());
             List<LocalRouter.Addresses> listening = new ArrayList<>();
             for (int i = 0; i < ids.size(); i++) {
                 String host = places.get(i).host();
-                LocalRouter.Addresses here = new LocalRouter.Addresses(
-                        host + ":" + ports.get(PORTS * i),
-                        host + ":" + ports.get(PORTS * i + 1),
-                        host + ":" + ports.get(PORTS * i + 2),
-                        host + ":" + ports.get(PORTS * i + 3));
+                LocalRouter.Addresses here =
+                        new LocalRouter.Addresses(reserve(host), reserve(host), reserve(host), reserve(host));
                 addEntry(ids.get(i), here, places.get(i));
                 listening.add(here);
             }
@@ -152,6 +143,13 @@ public final class LocalCluster implements AutoCloseable {
         } catch (IOException e) {
             throw new UncheckedIOException("cannot prepare routers in " + directory, e);
         }
+    }
+
+    /** Returns host:port with a new port. */
+    private String reserve(String host) {
+        int port = LocalPorts.reserve();
+        ports.add(port);
+        return host + ":" + port;
     }
 
     private void addEntry(String id, LocalRouter.Addresses listening, RouterPlacement place) {
@@ -197,31 +195,6 @@ public final class LocalCluster implements AutoCloseable {
                     ExitCode.FAILED, "NO_HOME", "PEERLINK_HOME is not set", "run this command through bin/peerlink");
         }
         return Path.of(home);
-    }
-
-    /** The ports that this process has already assigned. Their routers may not have bound them yet. */
-    private static final Set<Integer> ASSIGNED_PORTS = ConcurrentHashMap.newKeySet();
-
-    /**
-     * Returns free ports that this process has not assigned before. The sockets stay open until all are found, so the ports are distinct.
-     */
-    private static List<Integer> freePorts(int count) throws IOException {
-        List<ServerSocket> sockets = new ArrayList<>();
-        List<Integer> ports = new ArrayList<>();
-        try {
-            while (ports.size() < count) {
-                ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
-                sockets.add(socket);
-                if (ASSIGNED_PORTS.add(socket.getLocalPort())) {
-                    ports.add(socket.getLocalPort());
-                }
-            }
-            return ports;
-        } finally {
-            for (ServerSocket socket : sockets) {
-                socket.close();
-            }
-        }
     }
 
     /** Starts every router that is not running. */
@@ -354,8 +327,10 @@ public final class LocalCluster implements AutoCloseable {
         routers.forEach(LocalRouter::kill);
     }
 
-    /** Deletes the directory with all data. Call {@link #close} first. */
+    /** Deletes the directory with all data, and releases the ports. Call {@link #close} first. */
     public void delete() {
+        ports.forEach(LocalPorts::release);
+        ports.clear();
         try (Stream<Path> tree = Files.walk(directory)) {
             for (Path path : tree.sorted(Comparator.reverseOrder()).toList()) {
                 Files.delete(path);

@@ -1,13 +1,17 @@
 package io.peerlink.cli.local;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 final class LocalClusterTest {
@@ -35,6 +39,19 @@ final class LocalClusterTest {
         cluster.prepareSuccessor(second, "n5");
         cluster.forget(second);
         assertEquals(List.of("n3", "n4", "n5", "n6"), listed(cluster.prepareRouter("n6")));
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void routersGetNoPortThatAnOutgoingConnectionCanTake() throws IOException {
+        String[] range = Files.readAllLines(Path.of("/proc/sys/net/ipv4/ip_local_port_range"))
+                .get(0)
+                .split("\\s+", -1);
+        LocalRouter router = LocalCluster.prepare(directory, directory, 1, "").router("n1");
+
+        assertThat(List.of(router.clientAddress(), router.raftAddress(), router.httpAddress(), router.webAddress()))
+                .map(address -> URI.create("//" + address).getPort())
+                .noneMatch(port -> port >= Integer.parseInt(range[0]) && port <= Integer.parseInt(range[1]));
     }
 
     private static List<String> listed(LocalRouter router) throws IOException {

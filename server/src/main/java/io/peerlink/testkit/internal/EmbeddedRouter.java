@@ -1,5 +1,6 @@
 package io.peerlink.testkit.internal;
 
+import io.peerlink.net.LocalPorts;
 import io.peerlink.server.PeerLinkServer;
 import io.peerlink.server.config.ConfigException;
 import io.peerlink.server.config.ConfigLoader;
@@ -9,12 +10,12 @@ import io.peerlink.statemachine.snapshot.CheckpointFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.BindException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
@@ -26,10 +27,11 @@ public final class EmbeddedRouter implements RouterHandle {
     private static final String HOST = "127.0.0.1";
     private static final Duration START_MAX = Duration.ofSeconds(60);
     private static final long POLL_NANOS = 10_000_000;
-    /** Another process can take a free port before the router binds it. */
+    /** An unrelated program can bind a reserved port by its number before the router does. */
     private static final int START_ATTEMPTS = 3;
 
     private final Path directory;
+    private final List<Integer> ports = new ArrayList<>();
     private final ServerConfig config;
 
     private final AtomicReference<@Nullable IllegalStateException> fault = new AtomicReference<>();
@@ -42,8 +44,7 @@ public final class EmbeddedRouter implements RouterHandle {
             config = configure(settings);
             run();
         } catch (IOException | RuntimeException e) {
-            stop();
-            CheckpointFiles.delete(directory);
+            discard();
             throw e;
         }
     }
@@ -100,8 +101,7 @@ public final class EmbeddedRouter implements RouterHandle {
         }
         closed = true;
 
-        stop();
-        CheckpointFiles.delete(directory);
+        discard();
         throwFault();
     }
 
@@ -111,25 +111,32 @@ public final class EmbeddedRouter implements RouterHandle {
     }
 
     private ServerConfig configure(String... settings) throws IOException {
-        InetAddress host = InetAddress.getAllByName(HOST)[0];
-        try (ServerSocket client = new ServerSocket(0, 1, host);
-                ServerSocket raft = new ServerSocket(0, 1, host);
-                ServerSocket web = new ServerSocket(0, 1, host)) {
-            Path file = Files.writeString(
-                    directory.resolve("router.conf"),
-                    String.join(
-                            "\n",
-                            "peerlink {",
-                            "routers = [{ id = n1, client = \"" + HOST + ":" + client.getLocalPort() + "\", raft = \""
-                                    + HOST + ":" + raft.getLocalPort() + "\" }]",
-                            "web.port = " + web.getLocalPort(),
-                            "development = true",
-                            String.join("\n", settings),
-                            "}"));
-            return ConfigLoader.load(
-                    Optional.of(file),
-                    Map.of("PEERLINK_DATA_DIR", directory.resolve("data").toString()));
-        }
+        Path file = Files.writeString(
+                directory.resolve("router.conf"),
+                String.join(
+                        "\n",
+                        "peerlink {",
+                        "routers = [{ id = n1, client = \"" + HOST + ":" + reservePort() + "\", raft = \"" + HOST + ":"
+                                + reservePort() + "\" }]",
+                        "web.port = " + reservePort(),
+                        "development = true",
+                        String.join("\n", settings),
+                        "}"));
+        return ConfigLoader.load(
+                Optional.of(file),
+                Map.of("PEERLINK_DATA_DIR", directory.resolve("data").toString()));
+    }
+
+    private int reservePort() {
+        int port = LocalPorts.reserve();
+        ports.add(port);
+        return port;
+    }
+
+    private void discard() {
+        stop();
+        ports.forEach(LocalPorts::release);
+        CheckpointFiles.delete(directory);
     }
 
     private synchronized void run() throws IOException {

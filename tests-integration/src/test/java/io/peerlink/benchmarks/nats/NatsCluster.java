@@ -7,11 +7,9 @@ import io.nats.client.JetStreamOptions;
 import io.nats.client.Nats;
 import io.nats.client.Options;
 import io.nats.client.PublishOptions;
+import io.peerlink.net.LocalPorts;
 import io.peerlink.statemachine.snapshot.CheckpointFiles;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -19,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Three NATS servers with JetStream. */
@@ -36,7 +35,8 @@ final class NatsCluster implements Contender {
     private final Path directory;
     private final boolean synced;
     private final boolean trims;
-    private final List<Integer> ports = freePorts(2 * SERVERS);
+    private final List<Integer> ports =
+            Stream.generate(LocalPorts::reserve).limit(2 * SERVERS).toList();
     private final List<Process> processes = new ArrayList<>();
     private @Nullable Connection connection;
     private boolean hasStream;
@@ -153,23 +153,6 @@ final class NatsCluster implements Contender {
         return ports.subList(firstPort, firstPort + SERVERS).stream()
                 .map(port -> "nats://" + HOST + ':' + port)
                 .toList();
-    }
-
-    /** Holds the ports until it has all of them, so that they differ. */
-    private static List<Integer> freePorts(int count) {
-        List<ServerSocket> held = new ArrayList<>();
-        try {
-            for (int i = 0; i < count; i++) {
-                held.add(new ServerSocket(0, 1, InetAddress.getLoopbackAddress()));
-            }
-            List<Integer> free = held.stream().map(ServerSocket::getLocalPort).toList();
-            for (ServerSocket socket : held) {
-                socket.close();
-            }
-            return free;
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 
     @Override

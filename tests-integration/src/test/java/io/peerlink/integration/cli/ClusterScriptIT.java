@@ -52,17 +52,17 @@ final class ClusterScriptIT {
         assertThat(directory).doesNotExist();
     }
 
-    /** Returns a base port whose client, Raft and HTTP ports are all free. */
+    /** Returns a base port whose client, Raft, web and monitoring ports are all free. They lie below those of {@code LocalPorts}. */
     private static int freeBase() {
         return new Random()
-                .ints(20_000, 30_000)
+                .ints(10_100, 11_600)
                 .filter(ClusterScriptIT::isFree)
                 .findFirst()
                 .orElseThrow();
     }
 
     private static boolean isFree(int base) {
-        for (int beside : List.of(1, 2, 3, 11, 12, 13, 81, 82, 83)) {
+        for (int beside : List.of(1, 2, 3, 11, 12, 13, 21, 22, 23, 81, 82, 83)) {
             try (ServerSocket socket = new ServerSocket(base + beside, 1, InetAddress.getLoopbackAddress())) {
                 assertThat(socket.isBound()).isTrue();
             } catch (IOException e) {

@@ -10,9 +10,8 @@ import io.peerlink.cli.tls.ClusterCertificates;
 import io.peerlink.integration.support.CommandResult;
 import io.peerlink.integration.support.TestCluster;
 import io.peerlink.integration.support.Tools;
+import io.peerlink.net.LocalPorts;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -43,8 +42,8 @@ final class ApiServer implements AutoCloseable {
     /** Starts the programs, writes {@code kubeconfig} into the directory, and creates the namespace {@code apps}. */
     void start() throws IOException, GeneralSecurityException, InterruptedException {
         Tools.require("helm", "kubectl", "kube-apiserver", "kube-controller-manager", "etcd");
-        String etcd = "http://127.0.0.1:" + freePort();
-        String peers = "http://127.0.0.1:" + freePort();
+        String etcd = "http://127.0.0.1:" + LocalPorts.reserve();
+        String peers = "http://127.0.0.1:" + LocalPorts.reserve();
         launch(
                 "etcd",
                 "--data-dir=etcd",
@@ -56,7 +55,7 @@ final class ApiServer implements AutoCloseable {
         Files.writeString(directory.resolve("tokens.csv"), token + ",admin,admin,system:masters\n");
         Path tls = ClusterCertificates.create(directory.resolve("api-tls"))
                 .issue(List.of("127.0.0.1"), Duration.ofDays(1), false);
-        port = freePort();
+        port = LocalPorts.reserve();
         launch(
                 "kube-apiserver",
                 "--etcd-servers=" + etcd,
@@ -119,12 +118,6 @@ final class ApiServer implements AutoCloseable {
                 .redirectErrorStream(true)
                 .redirectOutput(directory.resolve(command[0] + ".log").toFile())
                 .start());
-    }
-
-    private static int freePort() throws IOException {
-        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return free.getLocalPort();
-        }
     }
 
     CommandResult kubectl(String input, String... arguments) throws IOException, InterruptedException {

@@ -12,10 +12,10 @@ import io.peerlink.cli.local.LocalRouter;
 import io.peerlink.integration.support.OpsFiles;
 import io.peerlink.integration.support.SteadyLoad;
 import io.peerlink.integration.support.TestCluster;
+import io.peerlink.net.LocalPorts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.net.http.HttpClient;
@@ -57,9 +57,7 @@ final class RealPrometheus {
 
     @BeforeEach
     void startPrometheus() throws IOException {
-        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            port = free.getLocalPort();
-        }
+        port = LocalPorts.reserve();
         staging = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         staging.createContext("/metrics", exchange -> {
             byte[] leads = "peerlink_raft_led 1\n".getBytes(StandardCharsets.US_ASCII);

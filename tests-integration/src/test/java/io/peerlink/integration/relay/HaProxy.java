@@ -7,6 +7,7 @@ import io.peerlink.cli.tls.ClusterCertificates;
 import io.peerlink.integration.support.Distribution;
 import io.peerlink.integration.support.ProxyProcess;
 import io.peerlink.integration.support.TestCluster;
+import io.peerlink.net.LocalPorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -48,7 +49,7 @@ final class HaProxy implements AutoCloseable {
                     .replace(host + ":7421 check port 7481", router.webAddress() + check);
         }
         config = BIND.matcher(config).replaceAll(bind -> {
-            int port = ProxyProcess.freePort();
+            int port = LocalPorts.reserve();
             ports.put(Integer.parseInt(bind.group(1)), port);
             return "bind 127.0.0.1:" + port;
         });

@@ -1,5 +1,6 @@
 package io.peerlink.integration.support;
 
+import io.peerlink.net.LocalPorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,7 +25,7 @@ public final class Nginx implements AutoCloseable {
             }
             """;
 
-    private final int port = ProxyProcess.freePort();
+    private final int port = LocalPorts.reserve();
     private final Process process;
 
     /**

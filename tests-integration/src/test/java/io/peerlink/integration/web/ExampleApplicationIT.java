@@ -9,10 +9,9 @@ import io.peerlink.integration.support.Distribution;
 import io.peerlink.integration.support.TestCluster;
 import io.peerlink.integration.support.Tools;
 import io.peerlink.integration.support.web.WebClient;
+import io.peerlink.net.LocalPorts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -32,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class ExampleApplicationIT {
     private static final Path PACKAGE = Distribution.checkout().resolve("client/js");
     private static final Path SECRET_FILE = writeSecret();
-    private static final int WEBHOOK_PORT = freePort();
+    private static final int WEBHOOK_PORT = LocalPorts.reserve();
     private static final String SCHEDULED = "reminder scheduled";
     private static final String PUSHED = "push to Cleo: 1 new from shop-server";
 
@@ -137,14 +136,6 @@ final class ExampleApplicationIT {
             Path file = Files.createTempFile("peerlink-example", ".secret");
             file.toFile().deleteOnExit();
             return Files.writeString(file, UUID.randomUUID() + "\n");
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
-
-    private static int freePort() {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

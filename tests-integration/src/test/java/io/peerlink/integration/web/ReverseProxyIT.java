@@ -15,6 +15,7 @@ import io.peerlink.integration.support.TestCluster;
 import io.peerlink.integration.support.web.OpenApi;
 import io.peerlink.integration.support.web.WebClient;
 import io.peerlink.integration.support.web.WebResponse;
+import io.peerlink.net.LocalPorts;
 import java.io.IOException;
 import java.net.http.HttpClient;
 import java.nio.file.Files;
@@ -35,7 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("parallel")
 @Tag("extended")
 final class ReverseProxyIT {
-    private static final int WEB_PORT = ProxyProcess.freePort();
+    private static final int WEB_PORT = LocalPorts.reserve();
     private static final String TRUSTED = "connections.trusted-proxies = [\"127.0.0.1\"]";
     /** The tests put each request's client address in this header, so that they need no additional source addresses. */
     private static final String CLIENT = "X-Test-Client";
@@ -178,7 +179,7 @@ final class ReverseProxyIT {
 
     /** Returns the address of a proxy with one {@code listen} section. */
     private String haproxy(String section) throws IOException {
-        int port = ProxyProcess.freePort();
+        int port = LocalPorts.reserve();
         Path file = Files.writeString(directory.resolve("haproxy.cfg"), """
                 listen router
                 timeout connect 5s

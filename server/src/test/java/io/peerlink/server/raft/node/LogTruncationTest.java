@@ -3,6 +3,7 @@ package io.peerlink.server.raft.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.peerlink.net.LocalPorts;
 import io.peerlink.server.config.ConfigLoader;
 import io.peerlink.server.config.ServerConfig;
 import io.peerlink.server.identity.DataDirectory;
@@ -11,7 +12,6 @@ import io.peerlink.server.raft.RaftListener;
 import io.peerlink.server.raft.Stubs;
 import io.peerlink.server.raft.transport.RaftMembers;
 import java.io.IOException;
-import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
@@ -48,22 +48,19 @@ final class LogTruncationTest {
     private ManagedChannel channel;
 
     @BeforeEach
-    void configure(@TempDir Path directory) throws IOException {
-        try (ServerSocket own = new ServerSocket(0);
-                ServerSocket leader = new ServerSocket(0)) {
-            String routers = ("[{ id = %s, client = \"127.0.0.1:1\", raft = \"127.0.0.1:%d\" },"
-                            + " { id = leader, client = \"127.0.0.1:2\", raft = \"127.0.0.1:%d\" }]")
-                    .formatted(FOLLOWER, own.getLocalPort(), leader.getLocalPort());
-            config = ConfigLoader.load(
-                    Optional.empty(),
-                    Map.of(
-                            "PEERLINK_ROUTER_ID", FOLLOWER,
-                            "PEERLINK_ROUTERS", routers,
-                            "PEERLINK_DATA_DIR", directory.toString()));
-            channel = NettyChannelBuilder.forAddress("127.0.0.1", own.getLocalPort())
-                    .usePlaintext()
-                    .build();
-        }
+    void configure(@TempDir Path directory) {
+        int own = LocalPorts.reserve();
+        String routers = ("[{ id = %s, client = \"127.0.0.1:1\", raft = \"127.0.0.1:%d\" },"
+                        + " { id = leader, client = \"127.0.0.1:2\", raft = \"127.0.0.1:%d\" }]")
+                .formatted(FOLLOWER, own, LocalPorts.reserve());
+        config = ConfigLoader.load(
+                Optional.empty(),
+                Map.of(
+                        "PEERLINK_ROUTER_ID", FOLLOWER,
+                        "PEERLINK_ROUTERS", routers,
+                        "PEERLINK_DATA_DIR", directory.toString()));
+        channel =
+                NettyChannelBuilder.forAddress("127.0.0.1", own).usePlaintext().build();
     }
 
     @AfterEach

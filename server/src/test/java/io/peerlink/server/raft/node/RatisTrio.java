@@ -2,6 +2,7 @@ package io.peerlink.server.raft.node;
 
 import static org.awaitility.Awaitility.await;
 
+import io.peerlink.net.LocalPorts;
 import io.peerlink.server.config.ConfigLoader;
 import io.peerlink.server.config.ServerConfig;
 import io.peerlink.server.raft.election.LeaderContactTracker;
@@ -13,7 +14,6 @@ import io.peerlink.server.raft.transport.RaftMembers;
 import io.peerlink.server.raft.tunnel.TunnelService;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -32,7 +32,7 @@ import org.apache.ratis.thirdparty.io.grpc.ServerInterceptor;
 /** Up to three Ratis servers, n1 to n3, with PeerLink's settings and appenders. */
 final class RatisTrio implements AutoCloseable {
     private final Path directory;
-    private final List<Integer> ports = List.of(freePort(), freePort(), freePort());
+    private final List<Integer> ports = List.of(LocalPorts.reserve(), LocalPorts.reserve(), LocalPorts.reserve());
     private final String routers;
     private final List<RaftServer> servers = new ArrayList<>();
 
@@ -43,14 +43,6 @@ final class RatisTrio implements AutoCloseable {
             addresses.add("{ id = n%d, client = \"127.0.0.1:%d\", raft = \"127.0.0.1:%d\" }".formatted(i, i, port(i)));
         }
         routers = "[" + String.join(",", addresses) + "]";
-    }
-
-    private static int freePort() {
-        try (ServerSocket socket = new ServerSocket(0)) {
-            return socket.getLocalPort();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 
     int port(int number) {

@@ -5,6 +5,7 @@ import com.standardwebhooks.exceptions.EmptyWebhookSecretException;
 import com.standardwebhooks.exceptions.WebhookVerificationException;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import io.peerlink.net.LocalPorts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
@@ -60,13 +61,13 @@ public final class WebhookEndpoint implements AutoCloseable {
     /** @param host an address of this machine, for routers that have their own loopback interface */
     public WebhookEndpoint(String host) {
         this.host = host;
-        server = listen(0);
-        port = server.getAddress().getPort();
+        port = LocalPorts.reserve();
+        server = listen();
     }
 
-    private HttpServer listen(int wanted) {
+    private HttpServer listen() {
         try {
-            HttpServer started = HttpServer.create(new InetSocketAddress(host, wanted), 0);
+            HttpServer started = HttpServer.create(new InetSocketAddress(host, port), 0);
             started.createContext("/", this::handle);
             started.setExecutor(threads);
             started.start();
@@ -111,7 +112,7 @@ public final class WebhookEndpoint implements AutoCloseable {
     }
 
     public void restart() {
-        server = listen(port);
+        server = listen();
     }
 
     @Override
