@@ -1,7 +1,9 @@
 package io.peerlink.integration.compatibility;
 
 import io.peerlink.integration.support.Distribution;
+import io.peerlink.integration.support.Tools;
 import java.io.File;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -41,16 +43,24 @@ record Release(Path home) {
                         .resolve("tests-integration/js")
                         .resolve(script)
                         .toString(),
-                home.resolve("client/js").toString());
+                javaScriptClient().toString());
         command.command().addAll(arguments);
         return command;
     }
 
+    /** The distribution of 0.4.0 lacks the client's timeline, so the checkout that built it supplies the client. */
+    private Path javaScriptClient() {
+        Path client = home.resolve("client/js");
+        Path timeline = client.resolve("src/timeline");
+        boolean incomplete = Files.isDirectory(timeline) && !Files.exists(timeline.resolve("timeline.js"));
+        return incomplete ? home.resolve("../../../client/js").normalize() : client;
+    }
+
     /** Runs a script of {@code client/python/tests} with the release's Python client, if it has one. */
-    Optional<ProcessBuilder> python(String script, String argument) {
+    Optional<ProcessBuilder> python(String script, String argument) throws IOException, InterruptedException {
         Path sources = home.resolve("client/python/src");
         ProcessBuilder command = new ProcessBuilder(
-                "python3",
+                Tools.python("httpx"),
                 "-B",
                 Distribution.checkout()
                         .resolve("client/python/tests")

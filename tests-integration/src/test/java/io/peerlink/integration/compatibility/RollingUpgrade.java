@@ -104,7 +104,9 @@ final class RollingUpgrade {
                     .until(() -> status.logFormats(router.clientAddress()).inForce() == Formats.NEWEST);
         }
         lead(last);
-        refusesToAddAnOldRouter();
+        if (releasedFormat < Formats.NEWEST) {
+            refusesToAddAnOldRouter();
+        }
 
         for (Map.Entry<Path, Process> load : loads.entrySet()) {
             finishLoad(load.getKey(), load.getValue());

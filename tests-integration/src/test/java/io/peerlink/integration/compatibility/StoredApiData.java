@@ -32,8 +32,8 @@ final class StoredApiData {
     }
 
     void writeBeforeCheckpoint() {
-        String owner = keep("owner", call("POST /peers", "", "{'name':'owner'}"), "token");
-        String worker = keep("worker", call("POST /peers", "", "{'name':'worker'}"), "token");
+        String owner = register("owner");
+        String worker = register("worker");
         keep("send-only", call("POST /tokens", owner, "{'scopes':['send'],'label':'build server'}"), "token");
         call("PUT /me/profile", worker, "{'display_name':'Größe','tags':['ops']}");
         call("GET /me", ISSUER.valid("customer"), "");
@@ -65,10 +65,19 @@ final class StoredApiData {
         return response.get(field).getAsString();
     }
 
-    JsonObject call(String operation, String token, String body) {
+    /** Registers a peer, saves its token under its name, and returns the token. */
+    String register(String name) {
+        return keep(name, call("POST /peers", "", "{'name':'" + name + "'}"), "token");
+    }
+
+    /** @param headers names and values */
+    JsonObject call(String operation, String token, String body, String... headers) {
         String[] parts = operation.split(" ", 2);
         HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(base + "/v1" + parts[1]))
                 .method(parts[0], HttpRequest.BodyPublishers.ofString(body.replace('\'', '"')));
+        if (headers.length > 0) {
+            request.headers(headers);
+        }
         if (!token.isEmpty()) {
             request.header("Authorization", "Bearer " + token);
         }

@@ -36,8 +36,8 @@ final class StoredApplicationData implements AutoCloseable {
     }
 
     void writeBeforeCheckpoint(StoredApiData api, ClusterAdmin admin) {
-        author = register(api, "author");
-        String reader = register(api, "reader");
+        author = api.register("author");
+        String reader = api.register("reader");
         api.call("POST /groups", author, "{'name':'news','announcements':true}");
         api.call("POST /groups/news/join", reader, "");
         api.call("POST /groups", author, "{'name':'room','history':'shared'}");
@@ -54,7 +54,7 @@ final class StoredApplicationData implements AutoCloseable {
     }
 
     private static void erase(StoredApiData api, ClusterAdmin admin, String name, Erasure.State state) {
-        String peer = register(api, name);
+        String peer = api.register(name);
         api.call("POST /groups/room/join", peer, "");
         api.call("POST /conversations/room/messages", peer, "erased");
         admin.erasePeer(name, state == Erasure.State.PURGED);
@@ -62,7 +62,7 @@ final class StoredApplicationData implements AutoCloseable {
     }
 
     private void writeWebhooks(StoredApiData api, ClusterAdmin admin) {
-        String hooked = register(api, "hooked");
+        String hooked = api.register("hooked");
         api.keep("secret", api.call("PUT /me/webhook", hooked, "{'url':'" + origin() + "/gone'}"), "secret");
         api.call("POST /conversations/hooked/messages", author, "not posted yet");
         await().atMost(TIMEOUT)
@@ -89,17 +89,13 @@ final class StoredApplicationData implements AutoCloseable {
         api.call("DELETE /conversations/room/messages/3", author, "");
         schedule(api, "logged", "reader", "365d");
         api.call("PUT /me/webhook", author, "{'url':'" + origin() + "/logged','mode':'notify'}");
-        api.call("DELETE /me?confirm=leaver", register(api, "leaver"), "");
+        api.call("DELETE /me?confirm=leaver", api.register("leaver"), "");
     }
 
     /** Keeps the schedule's id under its text, and returns its path. */
     private String schedule(StoredApiData api, String text, String to, String delay) {
         JsonObject response = api.call("POST /conversations/" + to + "/messages?delay=" + delay, author, text);
         return "/conversations/" + to + "/scheduled/" + api.keep(text, response, "schedule");
-    }
-
-    private static String register(StoredApiData api, String name) {
-        return api.keep(name, api.call("POST /peers", "", "{'name':'" + name + "'}"), "token");
     }
 
     @Override

@@ -54,7 +54,7 @@ final class StoredDataFixture {
         try (application;
                 cluster) {
             cluster.start();
-            run(cluster, cluster.awaitLeader(TIMEOUT), application);
+            run(distribution, cluster, application);
         }
         // RocksDB's LOG files are diagnostics that describe the host.
         Archive.pack(
@@ -65,8 +65,9 @@ final class StoredDataFixture {
         cluster.delete();
     }
 
-    private static void run(LocalCluster cluster, LocalRouter router, StoredApplicationData application)
+    private static void run(Path distribution, LocalCluster cluster, StoredApplicationData application)
             throws IOException {
+        LocalRouter router = cluster.awaitLeader(TIMEOUT);
         StoredApiData api = new StoredApiData(cluster.webUrls().get(0));
         try (PeerLinkClient alice = client(cluster, "alice").build().connect();
                 PeerLinkClient carol = client(cluster, "carol").build().connect();
@@ -95,10 +96,14 @@ final class StoredDataFixture {
             api.writeBeforeCheckpoint();
             ClusterAdmin admin = new ClusterAdmin(cluster.servers(), TIMEOUT);
             application.writeBeforeCheckpoint(api, admin);
+            StoredChatData chat = new StoredChatData(api);
+            chat.writeBeforeCheckpoint();
+            chat.saveTimeline(distribution, cluster.webUrls().get(0), cluster.directory());
             admin.backup(cluster.directory().resolve(BACKUP));
             admin.checkpoint(router.clientAddress());
 
             application.writeAfterCheckpoint(api);
+            chat.writeAfterCheckpoint();
             api.writeAfterCheckpoint(cluster.directory());
             alice.send(OutgoingMessage.text("carol", "after the checkpoint"));
             alice.sendAsync(OutgoingMessage.text("bob", "handled, not confirmed"));

@@ -72,12 +72,12 @@ final class StoredDataIT {
                     .as("the cursor file suppresses the redelivery")
                     .containsExactly("new");
             assertThat(history(cluster)).containsExactly("Grüße", "handled, not confirmed", "new");
-            assertApiData(router, false);
 
             long released = auditLines(router);
             new ClusterAdmin(cluster.servers(), TIMEOUT).checkpoint(router.clientAddress());
             assertThat(released).isPositive();
             assertThat(auditLines(router)).isGreaterThan(released);
+            assertApiData(router, false);
         }
     }
 
@@ -155,6 +155,10 @@ final class StoredDataIT {
         if (kept.has("author")) {
             assertThat(directory.resolve(StoredDataFixture.BACKUP)).isDirectoryContaining("glob:**.blob");
             new StoredApplicationCheck(router, kept, restored).run(endpoint);
+        }
+        // Since release 0.4.0.
+        if (kept.has("ann")) {
+            new StoredChatCheck(router, kept, restored).run(directory);
         }
     }
 

@@ -23,9 +23,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("parallel")
 @Tag("long")
 final class HelmUpgradeIT {
-    private static final String RELEASED = Distribution.checkout()
-            .resolve("tests-integration/src/test/baseline/0.3.0/helm-chart.tgz")
-            .toString();
+    /** The oldest chart, which has no listeners. */
+    private static final String RELEASED = chartOf("0.3.0");
+
     private static final String SET = "chat-peerlink";
     private static final String VOTERS = "peerlink";
     private static final String CHANGE = "--set=config=retention.history = 30d";
@@ -162,6 +162,21 @@ final class HelmUpgradeIT {
     }
 
     @ParameterizedTest
+    @ValueSource(strings = "0.4.0")
+    void aReleasedChartWithListenersUpgradesInPlace(String release) throws Exception {
+        install(chartOf(release), "--set=listeners=2");
+        List<String> before = uids();
+        JsonObject claims = api.get("persistentvolumeclaims");
+
+        upgrade().assertStatus(0);
+        awaitRollout();
+
+        assertThat(uids()).hasSize(5).doesNotContainAnyElementsOf(before);
+        assertThat(api.get("persistentvolumeclaims").get("items")).isEqualTo(claims.get("items"));
+        assertThat(kubelet.fewestReady(VOTERS)).isEqualTo(2);
+    }
+
+    @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void onDeleteStopsNoPod(boolean fromRelease) throws Exception {
         install(fromRelease ? RELEASED : Chart.PATH);
@@ -202,6 +217,12 @@ final class HelmUpgradeIT {
         awaitRollout();
 
         assertThat(uids()).isEqualTo(before);
+    }
+
+    private static String chartOf(String release) {
+        return Distribution.checkout()
+                .resolve("tests-integration/src/test/baseline/" + release + "/helm-chart.tgz")
+                .toString();
     }
 
     private void install(String chart, String... options) throws Exception {
