@@ -4,6 +4,7 @@ import { refusalOf } from "./handlers.js";
 import { awaitLease } from "./leasing.js";
 import { fromJson } from "./messages.js";
 import { isPrintable, positive } from "./options.js";
+import { OrderKeys } from "./order-keys.js";
 import { backoff, sleep, until } from "./time.js";
 import { reportUnknown } from "./unknown-options.js";
 
@@ -56,6 +57,7 @@ export class Worker {
   #instance;
   #unregister;
   #running = 0;
+  #keys = new OrderKeys();
   #leasing = true;
   #slotFreed = () => {};
   /** Aborts when the worker takes no more jobs. */
@@ -82,6 +84,7 @@ export class Worker {
       throw new RangeError(`instance must be a string of at most ${INSTANCE_CHARACTERS_MAX} characters without control characters`);
     }
     this.#instance = instance || undefined;
+    this.#stopped.signal.addEventListener("abort", () => this.#keys.endWaits());
     this.#unregister = host.register(this);
     void this.#run();
   }
@@ -110,7 +113,7 @@ export class Worker {
   async #run() {
     try {
       while (!this.stopped) {
-        if (this.#running < this.#concurrency) await this.#leaseNext();
+        if (this.#running < this.#concurrency && this.#keys.waiting < this.#concurrency) await this.#leaseNext();
         else await new Promise((resolve) => (this.#slotFreed = () => resolve(undefined)));
       }
     } catch (error) {
@@ -215,9 +218,24 @@ export class Worker {
       stop.abort(new PeerLinkError("TIMEOUT", reason));
     };
     this.#unsettled.add(giveBack);
-    const timer = this.#timeLimitMs === undefined ? undefined : setTimeout(timeOut, this.#timeLimitMs);
     const endWatch = this.#host.cancellations.watch(job.id, stop);
-    const handled = this.#handle(job).then((failure) => finish(result ?? failure ?? { action: "confirm" }));
+    // Equivalent spellings are one key.
+    const key = json.order_key?.normalize();
+    let hasSlot = true;
+    /** @type {ReturnType<typeof setTimeout> | undefined} */
+    let timer;
+    const start = async () => {
+      if (key && !this.#keys.take(key)) {
+        // The job leaves its slot to other keys, and later inherits the slot of the handler that holds its key.
+        this.#running--;
+        hasSlot = await this.#keys.wait(key, signal);
+        if (hasSlot) await verify();
+        if (this.stopped || signal.aborted) return { action: "return" };
+      }
+      if (this.#timeLimitMs !== undefined) timer = setTimeout(timeOut, this.#timeLimitMs);
+      return this.#handle(job);
+    };
+    const handled = start().then((failure) => finish(result ?? failure ?? { action: "confirm" }));
 
     const { action, ...details } = await finished;
     clearTimeout(timer);
@@ -229,7 +247,7 @@ export class Worker {
     }
     this.#unsettled.delete(giveBack);
     void handled.then(() => {
-      this.#running--;
+      if (hasSlot && !(key && this.#keys.pass(key))) this.#running--;
       this.#slotFreed();
     });
   }

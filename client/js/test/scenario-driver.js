@@ -15,6 +15,10 @@ async function handle(peer, message) {
   if (text === "reject") message.reject("corrupt");
   if (text === "later" && attempt === 1) message.retryAfter(10);
   if (text === "stop") void peer.worker.close();
+  if (text === "linger" && attempt === 1) {
+    await new Promise((resolve) => (peer.finish = resolve));
+    peer.calls.push("finished");
+  }
   if (text === "hang") {
     await once(signal, "abort");
     peer.calls.push("aborted");
@@ -44,6 +48,7 @@ async function run({ token, verb, target, text, ...step }) {
     work: () => {
       peer.worker = client.queue(target).work(handler, { concurrency: step.concurrency, timeLimitMs: step.limit, instance: step.instance });
     },
+    finish: () => peer.finish(),
     abandon: () => peer.worker.close({ timeoutMs: 0 }),
     stopped: async () => {
       await until(() => peer.worker.stopped, Infinity);

@@ -1,6 +1,7 @@
 """Runs the steps of SdkScenariosIT. It reads one JSON step per line, and prints "ID RESULT" for each. Its argument is a URL."""
 
 import asyncio
+import contextlib
 import json
 import ssl
 import sys
@@ -19,6 +20,7 @@ class Peer:
     def __init__(self, step: Json) -> None:
         self.client = AsyncClient(sys.argv[1], step["token"], timeout=step["patience"] / 1000, tls=TLS)
         self.calls: list[str] = []
+        self.finish = asyncio.Event()
 
     async def handle(self, message: Message) -> None:
         key = f"{message.order_key}:" if isinstance(message, Job) and message.order_key else ""
@@ -34,6 +36,11 @@ class Peer:
                 raise Retry("busy", 0.01)
             case "stop", _:
                 self.client.stop()
+            case "linger", 1:
+                while not self.finish.is_set():
+                    with contextlib.suppress(asyncio.CancelledError):
+                        await self.finish.wait()
+                self.calls.append("finished")
             case "hang", _ if isinstance(message, Job):
                 try:
                     while not message.aborted.is_set():
@@ -73,6 +80,8 @@ class Peer:
             case "work":
                 options = {name: step[name] for name in ("concurrency", "instance") if name in step}
                 self.loop = asyncio.create_task(client.work(target, self.handle, time_limit=seconds(step, "limit"), **options))
+            case "finish":
+                self.finish.set()
             case "abandon":
                 self.loop.cancel()
             case "stopped":

@@ -3,8 +3,10 @@
 import asyncio
 import contextlib
 import threading
+import unicodedata
 import uuid
 from concurrent.futures import Future
+from dataclasses import dataclass
 from functools import partial
 
 from ._consumer import LOG, POLL_SECONDS, Consumer
@@ -18,10 +20,26 @@ from ._types import Job, Json
 # A worker learns of a cancellation when it extends its lease.
 _EXTEND_SECONDS_MAX = 5
 _DELAY_SECONDS_MAX = 24 * 60 * 60
+# A job's abort is a threading.Event, which an event loop cannot await.
+_ABORT_CHECK_SECONDS = 0.1
 
 
 class _Overdue(Exception):
     """The result of a handler whose attempt has already failed at the time limit."""
+
+
+@dataclass(frozen=True)
+class _Leased:
+    """A job whose lease is being extended."""
+
+    lease: Json
+    job: Job
+    extending: Future[None]
+
+    @property
+    def key(self) -> str:
+        """The order key, in which equivalent spellings are equal. It is empty if there is none."""
+        return unicodedata.normalize("NFC", self.job.order_key or "")
 
 
 class Worker:
@@ -37,17 +55,23 @@ class Worker:
         self._instance = instance or None
         self._extensions = Transport(consumer.transport.settings, consumer.transport.current)
         self._keeper = LoopThread("peerlink-leases")
+        self._running_keys: set[str] = set()
+        # The jobs that wait for a running key, oldest first, by the task that returns the job if it must not start.
+        self._waiting: dict[asyncio.Task[None], _Leased] = {}
 
     async def run(self, concurrency: int) -> None:
         try:
             # If one slot fails, the others still finish their jobs.
-            for result in await asyncio.gather(*(self._slot() for _ in range(concurrency)), return_exceptions=True):
+            for result in await asyncio.gather(*(self._slot(concurrency) for _ in range(concurrency)), return_exceptions=True):
                 if isinstance(result, BaseException):
                     raise result
         finally:
-            await asyncio.wrap_future(ThreadPerCall().submit(self._keeper.close, self._extensions.close()))
+            try:
+                await asyncio.gather(*self._waiting)
+            finally:
+                await asyncio.wrap_future(ThreadPerCall().submit(self._keeper.close, self._extensions.close()))
 
-    async def _slot(self) -> None:
+    async def _slot(self, waiting_max: int) -> None:
         stop = self._consumer.stop
         query = {"wait": f"{POLL_SECONDS}s", "instance": self._instance}
         unstarted = None
@@ -59,7 +83,10 @@ class Worker:
                 lease = await stop.interrupt(poll)
                 if lease and lease["jobs"] and not stop.is_set():
                     unstarted = None
-                    await self._process(lease)
+                    job = Job._of(lease["jobs"][0])
+                    await self._process_in_turn(_Leased(lease, job, self._keeper.submit(self._extend(lease, job))))
+                while len(self._waiting) >= waiting_max:
+                    await asyncio.wait(self._waiting, return_when=asyncio.FIRST_COMPLETED)
         finally:
             # The worker never goes on with fewer slots.
             stop.set()
@@ -72,11 +99,47 @@ class Worker:
         with contextlib.suppress(PeerLinkError):
             lease = await post(self._leases, headers=key, timeout=2)
             if lease["jobs"]:
-                await post(f"{self._leases}/{lease['lease']}/return", fields={"jobs": [lease["jobs"][0]["id"]]})
+                await self._return(lease)
 
-    async def _process(self, lease: Json) -> None:
-        job = Job._of(lease["jobs"][0])
-        extending = self._keeper.submit(self._extend(lease, job))
+    async def _return(self, lease: Json) -> None:
+        path, fields = f"{self._leases}/{lease['lease']}/return", {"jobs": [lease["jobs"][0]["id"]]}
+        with contextlib.suppress(PeerLinkError):
+            await self._extensions.request("POST", path, fields=fields, repeatable=True, token=self._consumer.token)
+
+    async def _process_in_turn(self, leased: _Leased) -> None:
+        """A handler can outlive its lease. Its key's next job then waits without a slot, and later runs in that handler's."""
+        key = leased.key
+        if key in self._running_keys:
+            self._waiting[asyncio.create_task(self._return_when_aborted(leased))] = leased
+            return
+        if key:
+            self._running_keys.add(key)
+        try:
+            await self._process(leased)
+            while successor := self._take_waiting(key):
+                await self._process(successor)
+        finally:
+            self._running_keys.discard(key)
+
+    def _may_start(self, leased: _Leased) -> bool:
+        return not leased.job.aborted.is_set() and not self._consumer.stop.is_set()
+
+    def _take_waiting(self, key: str) -> _Leased | None:
+        for task, leased in self._waiting.items():
+            if leased.key == key and self._may_start(leased):
+                task.cancel()
+                return self._waiting.pop(task)
+        return None
+
+    async def _return_when_aborted(self, leased: _Leased) -> None:
+        while self._may_start(leased):
+            await asyncio.sleep(_ABORT_CHECK_SECONDS)
+        leased.extending.cancel()
+        await asyncio.wrap_future(self._keeper.submit(self._return(leased.lease)))
+        self._waiting = {task: other for task, other in self._waiting.items() if other is not leased}
+
+    async def _process(self, leased: _Leased) -> None:
+        lease, job, extending = leased.lease, leased.job, leased.extending
         try:
             match await self._attempt(lease, job, extending):
                 case _Overdue():

@@ -11,7 +11,8 @@ import java.util.Optional;
  *     the rate of short jobs, but idle workers cannot take the jobs that this one holds. The worker stops leasing while 8 MiB
  *     of bodies wait for the handler. It returns the jobs that it cannot start within a second or two.
  * @param timeLimit how long one handler call may take: up to 365 days. After that, the worker {@linkplain Job#aborted aborts} the
- *     job, interrupts the handler and fails the attempt. The call counts towards the concurrency until it ends.
+ *     job, interrupts the handler and fails the attempt. The call counts towards the concurrency, and holds its job's
+ *     order key in this worker, until it ends.
  * @param instance tells replicas of one peer apart in a job's attempts: up to 64 characters without control characters; empty for none
  */
 public record WorkOptions(int concurrency, int prefetch, Optional<Duration> timeLimit, String instance) {

@@ -8,6 +8,7 @@ import io.peerlink.client.Job;
 import io.peerlink.client.WorkOptions;
 import io.peerlink.client.WorkQueue;
 import io.peerlink.client.Worker;
+import java.text.Normalizer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -28,6 +29,9 @@ public final class JobRunner implements AutoCloseable {
     private final List<Worker> workers = new ArrayList<>();
     private final Map<Job, CompletableFuture<?>> reports = new ConcurrentHashMap<>();
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
+
+    /** For each order key in use, completes when its newest job's program has ended. */
+    private final Map<String, CompletableFuture<Void>> lastOfKey = new ConcurrentHashMap<>();
 
     /** The runs that no worker has reserved yet. */
     private final AtomicLong unreserved = new AtomicLong(Long.MAX_VALUE);
@@ -64,7 +68,7 @@ public final class JobRunner implements AutoCloseable {
         CompletableFuture<Worker> self = new CompletableFuture<>();
         Worker worker = queue.work(options, job -> {
             try {
-                run(job);
+                runInTurn(job);
             } finally {
                 if (ended.isDone() || stop.first().isDone() || unreserved.decrementAndGet() < 0) {
                     self.join().close();
@@ -79,8 +83,21 @@ public final class JobRunner implements AutoCloseable {
         });
     }
 
+    /** With a count, each slot is its own worker, which cannot know that another slot's program is still being stopped. */
+    private void runInTurn(Job job) throws AttemptFailedException, InterruptedException {
+        Optional<String> key = job.orderKey().map(text -> Normalizer.normalize(text, Normalizer.Form.NFC));
+        CompletableFuture<Void> done = new CompletableFuture<>();
+        try {
+            key.map(text -> lastOfKey.put(text, done)).ifPresent(CompletableFuture::join);
+            run(job);
+        } finally {
+            key.ifPresent(text -> lastOfKey.remove(text, done));
+            done.complete(null);
+        }
+    }
+
     private void run(Job job) throws AttemptFailedException, InterruptedException {
-        if (stop.first().isDone() || ended.isDone()) {
+        if (stop.first().isDone() || ended.isDone() || job.isAborted()) {
             job.returnToQueue();
             return;
         }

@@ -92,6 +92,9 @@ public final class QueueWorker implements Worker {
     private final Set<Lease> leases = new HashSet<>();
     private final ArrayDeque<Lease> toFlush = new ArrayDeque<>();
     private final Map<Thread, Run> running = new HashMap<>();
+    /** Its waiting jobs take no slot, so that a handler which outlives its lease does not hold up other keys. */
+    private final OrderKeys keys = new OrderKeys();
+
     private final PrefetchWindow prefetch;
     private long readyBytes;
     private int results;
@@ -164,15 +167,20 @@ public final class QueueWorker implements Worker {
     }
 
     private void advance() {
-        while (!ready.isEmpty() && mustReturn(ready.element())) {
+        while (!ready.isEmpty() && (mustReturn(ready.element()) || keys.isHeld(ready.element()))) {
             LeasedJob job = take();
-            job.lease().finish(job.giveBack());
+            if (mustReturn(job)) {
+                giveBack(job);
+            } else {
+                keys.addWaiting(job);
+            }
         }
+        keys.removeWaiting(this::mustReturn).forEach(QueueWorker::giveBack);
         int capacity = options.concurrency() + prefetch.size();
         while (!ready.isEmpty() && ready.size() + running.size() > capacity) {
             LeasedJob job = ready.removeLast();
             readyBytes -= job.bytes();
-            job.lease().finish(job.giveBack());
+            giveBack(job);
         }
         for (Lease lease = toFlush.poll(); lease != null; lease = toFlush.poll()) {
             lease.flush();
@@ -191,6 +199,7 @@ public final class QueueWorker implements Worker {
                 && !pausing
                 && room >= Math.max(1, prefetch.size() / 2)
                 && readyBytes < READY_BYTES_MAX
+                && keys.waiting() < capacity
                 && results < RESULTS_PER_SLOT_MAX * capacity) {
             lease(Math.min(room, LEASE_JOBS_MAX));
         }
@@ -214,6 +223,10 @@ public final class QueueWorker implements Worker {
                 }));
     }
 
+    private static void giveBack(LeasedJob job) {
+        job.lease().finish(job.giveBack());
+    }
+
     private boolean mustReturn(LeasedJob job) {
         return closing || job.lease().isLost() || job.lease().isPast(job.expiresAt());
     }
@@ -225,6 +238,7 @@ public final class QueueWorker implements Worker {
     private boolean canStart() {
         return !ready.isEmpty()
                 && !mustReturn(ready.element())
+                && !keys.isHeld(ready.element())
                 && ready.element().lease().isValid()
                 && (results == 0
                         || options.prefetch() == 0
@@ -371,6 +385,7 @@ public final class QueueWorker implements Worker {
             Future<?> timeLimit = options.timeLimit()
                     .map(limit -> session.timer(limit.toNanos(), () -> update(() -> timeOut(thread, job, limit))))
                     .orElse(null);
+            keys.hold(job);
             running.put(thread, new Run(job, session.nanoTime(), timeLimit));
         }
         advance();
@@ -384,6 +399,11 @@ public final class QueueWorker implements Worker {
         prefetch.finished(session.nanoTime() - run.startedNanos(), ready.isEmpty());
         if (!run.job().isFinished()) {
             run.job().lease().finish(run.job().finish(failure));
+        }
+        List<LeasedJob> unblocked = keys.release(run.job());
+        for (int i = unblocked.size() - 1; i >= 0; i--) {
+            ready.addFirst(unblocked.get(i));
+            readyBytes += unblocked.get(i).bytes();
         }
     }
 
@@ -413,9 +433,10 @@ public final class QueueWorker implements Worker {
             if (job.sequence() == sequence) {
                 jobs.remove();
                 readyBytes -= job.bytes();
-                job.lease().finish(job.giveBack());
+                giveBack(job);
             }
         }
+        keys.removeWaiting(job -> job.sequence() == sequence).forEach(QueueWorker::giveBack);
         running.values().stream()
                 .map(Run::job)
                 .filter(job -> job.sequence() == sequence)
@@ -552,7 +573,7 @@ public final class QueueWorker implements Worker {
         running.forEach((thread, run) -> {
             if (!run.job().isFinished()) {
                 run.job().abort(new PeerLinkException(ErrorCode.CLIENT_CLOSED, "the worker was closed", "", false));
-                run.job().lease().finish(run.job().giveBack());
+                giveBack(run.job());
                 thread.interrupt();
             }
         });

@@ -13,6 +13,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** How long-running commands start without a cluster, and how they stop their programs. */
 @Tag("parallel")
@@ -115,6 +117,34 @@ final class WorkerLifecycleIT {
             assertThat(Terminal.finish(worker, 0).output()).anyMatch(line -> line.contains("LEASE_LOST"));
         }
         assertThat(cli.run("paused listen --waiting")).isEmpty();
+    }
+
+    /** The first program ignores SIGTERM, so it outlives its lease. A later one rejects the job if the first is still alive. */
+    @ParameterizedTest
+    @CsvSource({"endless, ''", "counted, ' -n 100'"})
+    @Tag("long")
+    void aProgramThatHasLostItsLeaseHoldsItsOrderKeyUntilItEnds(String peer, String count) throws Exception {
+        String queue = peer + "-q";
+        Terminal cli = new Terminal(CLUSTER, data).register(peer);
+        cli.run(peer + " queue create " + queue + " --lease 3s --backoff 1ms --max-attempts 100");
+        cli.run(peer + " send " + queue + " job --order-key k --no-receipts");
+        try (ShellProcess worker = cli.start(
+                peer + " queue work " + queue + count + " --concurrency 2 --exec sh -- -c",
+                "if [ -f \"$0\" ]; then kill -0 $(cat \"$0\") && exit 65; exit 0; fi; "
+                        + "trap '' TERM; echo $$ > \"$0.tmp\"; mv \"$0.tmp\" \"$0\"; exec sleep 300",
+                data.resolve("pid").toString())) {
+            awaitChild();
+            worker.signal("STOP");
+            SdkFixture.await()
+                    .until(() ->
+                            cli.run(peer + " trace " + queue + "/1").stream().anyMatch(line -> line.contains("timed")));
+
+            worker.signal("CONT");
+
+            SdkFixture.await()
+                    .until(() -> worker.output().stream().anyMatch(line -> line.matches("(Confirmed|Rejected) .*")));
+            assertThat(worker.output()).contains("Confirmed " + queue + "/1");
+        }
     }
 
     @Test

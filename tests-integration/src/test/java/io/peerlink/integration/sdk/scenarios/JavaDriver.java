@@ -57,6 +57,7 @@ final class JavaDriver implements Driver {
 
     @Override
     public void close() {
+        peers.values().forEach(peer -> peer.finish.complete(null));
         CompletableFuture.allOf(peers.values().stream()
                         .map(peer -> peer.client.closeAsync())
                         .toArray(CompletableFuture<?>[]::new))
@@ -83,6 +84,7 @@ final class JavaDriver implements Driver {
         private final PeerLinkClient client;
         private final List<String> calls = new CopyOnWriteArrayList<>();
         private final CompletableFuture<Worker> worker = new CompletableFuture<>();
+        private final CompletableFuture<Void> finish = new CompletableFuture<>();
 
         Peer(PeerLinkClient client) {
             this.client = client;
@@ -152,6 +154,7 @@ final class JavaDriver implements Driver {
                                     step.has("limit") ? options.withTimeLimit(time(step, "limit")) : options,
                                     this::handle));
                 }
+                case "finish" -> finish.complete(null);
                 case "abandon" -> worker.join().close(Duration.ZERO);
                 case "stopped" -> worker.join().stopped().join();
                 default -> throw new UnsupportedOperationException();
@@ -175,6 +178,9 @@ final class JavaDriver implements Driver {
                 job.retryAfter(Duration.ofMillis(10));
             } else if (job.text().equals("stop")) {
                 worker.join().close();
+            } else if (job.text().equals("linger") && job.attempt() == 1) {
+                finish.join();
+                calls.add("finished");
             } else if (job.text().equals("hang")) {
                 PeerLinkException reason = job.aborted().join();
                 calls.add("aborted");
