@@ -150,18 +150,22 @@ export class HttpApi {
   }
 
   /**
-   * Replaces the body and the content type of this peer's message. Safe to repeat.
+   * Replaces the body of this peer's message. Safe to repeat.
    * @param {string} id a message id
    * @param {string | Uint8Array} content
-   * @param {{contentType?: string}} [options] the default is the same as for a send
+   * @param {{contentType?: string}} [options] by default, the message keeps its type
    * @returns {Promise<{id: string, edited_at: string | null}>}
    */
   async edit(id, content, { contentType, ...unknown } = {}) {
     reportUnknown("edit", unknown);
     const isText = typeof content === "string";
     if (!isText && !(content instanceof Uint8Array)) throw new TypeError("the content must be a string or a Uint8Array");
-    const type = isText ? labelledUtf8(contentType ?? "text/plain; charset=utf-8") : (contentType ?? "application/octet-stream");
-    return this.request("PATCH", messagePath(id), { body: content, headers: { "Content-Type": type } });
+    // fetch would label a string as text/plain.
+    const body = isText ? new TextEncoder().encode(content) : content;
+    const patch = (/** @type {string} */ type) => this.request("PATCH", messagePath(id), { body, headers: type ? { "Content-Type": type } : {} });
+    if (contentType !== undefined) return patch(isText ? labelledUtf8(contentType) : contentType);
+    // A text type cannot describe bytes that are not text.
+    return patch("").catch((error) => (error.code === "BAD_CONTENT_TYPE" && !isText ? patch("application/octet-stream") : Promise.reject(error)));
   }
 
   /**

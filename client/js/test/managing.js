@@ -1,7 +1,8 @@
-// Memberships, blocks, tokens and ordered queues against real routers.
+// Memberships, blocks, tokens, edits and ordered queues against real routers.
 // Usage: node --experimental-websocket test/managing.js LEADER_PID LEADER_URL FOLLOWER_URL...
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { setTimeout as pause } from "node:timers/promises";
 import { HttpApi } from "../src/index.js";
 import { peer, urls } from "./support/routers.js";
 
@@ -67,4 +68,42 @@ test("a dead letter blocks its order key until it is purged", async (t) => {
   await assert.rejects(client.track(next.id).delivered(), { code: "CANCELLED" });
   await queue.purgeDeadLetters();
   assert.equal((await client.request(queue.name, "last", { orderKey: "é" })).text, "é");
+});
+
+test("a handler that has lost its lease still holds its order key", async (t) => {
+  const client = await peer(t, urls, { onError: () => {} });
+  const queue = client.queue(`${client.name}-jobs`);
+  await queue.ensure({ leaseMs: 3_000, backoffMs: 1, maxAttempts: 100 });
+  const request = client.http.request.bind(client.http);
+  let first;
+  t.mock.method(client.http, "request", (method, path, options) =>
+    path.endsWith("/extend") && path === (first ??= path) ? Promise.resolve({}) : request(method, path, options),
+  );
+  const calls = [];
+  let finish;
+  const finished = new Promise((resolve) => (finish = resolve));
+  t.after(finish);
+  queue.work((job) => (calls.push(job.text) === 1 ? finished.then(() => calls.push("finished")) : undefined), { concurrency: 2 });
+
+  const { id } = await client.send(queue.name, "slow", { orderKey: "k" });
+  while ((await client.http.status(id)).job.attempts < 2) await pause(100);
+  await client.track((await client.send(queue.name, "other")).id).delivered();
+  finish();
+
+  await client.track(id).delivered();
+  assert.deepEqual(calls, ["slow", "other", "finished", "slow"]);
+});
+
+test("an edit keeps the content type unless the caller gives one", async (t) => {
+  const client = await peer(t, urls);
+  const edited = async (contentType, content, options) => {
+    const { id } = await client.send(client.name, Uint8Array.of(49), { contentType });
+    await client.http.edit(id, content, options);
+    return (await client.http.message(id)).content_type;
+  };
+
+  assert.equal(await edited("application/json", "2"), "application/json");
+  assert.equal(await edited("image/png", Uint8Array.of(255)), "image/png");
+  assert.equal(await edited("application/json", "2", { contentType: "text/csv" }), "text/csv");
+  assert.equal(await edited("text/plain", Uint8Array.of(255)), "application/octet-stream");
 });

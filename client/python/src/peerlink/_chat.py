@@ -1,8 +1,10 @@
 """The calls for a conversation's history, and for edits, reactions and mutes."""
 
 from datetime import UTC, datetime, timedelta
+from functools import partial
 
 from ._durations import Duration, seconds
+from ._errors import PeerLinkError
 from ._messages import PAGE_MAX, Body, encode, message_path
 from ._transport import Transport, segment
 from ._types import Message, Page
@@ -51,10 +53,20 @@ class ChatCalls:
         return Page._of(await self._transport.request("GET", f"/conversations/{segment(name)}/changes", query=query))
 
     async def edit(self, id: str, body: Body, *, content_type: str | None = None) -> datetime | None:
-        """Replaces the body of this peer's message, and returns its `edited_at`. Fails with NOT_EDITABLE."""
+        """Replaces the body of this peer's message, and returns its `edited_at`. Fails with NOT_EDITABLE.
+
+        Text and bytes keep the message's content type by default. A dict or a list makes it application/json.
+        """
         content, default_type = encode(body)
-        headers = {"Content-Type": content_type or default_type}
-        edited = await self._transport.request("PATCH", message_path(id), body=content, headers=headers, repeatable=True)
+        given = content_type or (None if isinstance(body, str | bytes) else default_type)
+        patch = partial(self._transport.request, "PATCH", message_path(id), body=content, repeatable=True)
+        try:
+            edited = await patch(headers={"Content-Type": given} if given else {})
+        except PeerLinkError as error:
+            if given or error.code != "BAD_CONTENT_TYPE":
+                raise
+            # A text type cannot describe bytes that are not text.
+            edited = await patch(headers={"Content-Type": default_type})
         return datetime.fromisoformat(edited["edited_at"]) if edited["edited_at"] else None
 
     async def react(self, id: str, key: str) -> None:

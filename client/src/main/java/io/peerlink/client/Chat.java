@@ -91,9 +91,17 @@ public final class Chat {
         return new Timeline(SessionClient.fold(conversation), false, queries, opener);
     }
 
-    /** Replaces a message's body with text. See {@link #edit(MessageId, byte[], String)}. */
+    /** Replaces a message's body with text, and keeps its content type. See {@link #edit(MessageId, byte[], String)}. */
     public CompletableFuture<Optional<Instant>> edit(MessageId id, String text) {
-        return edit(id, text.getBytes(StandardCharsets.UTF_8), OutgoingMessage.TEXT);
+        return new Edits(client, queries).edit(id, text.getBytes(StandardCharsets.UTF_8), OutgoingMessage.TEXT, true);
+    }
+
+    /**
+     * Replaces a message's body, and keeps its content type. Fails with BAD_CONTENT_TYPE if the message is text and the body is not. See
+     * {@link #edit(MessageId, byte[], String)}.
+     */
+    public CompletableFuture<Optional<Instant>> edit(MessageId id, byte[] body) {
+        return new Edits(client, queries).edit(id, body, "application/octet-stream", true);
     }
 
     /**
@@ -106,7 +114,7 @@ public final class Chat {
      * @return the message's {@link HistoryMessage#editedAt}, which an edit that changes nothing leaves as it was
      */
     public CompletableFuture<Optional<Instant>> edit(MessageId id, byte[] body, String contentType) {
-        return new Edits(client, queries).edit(id, body, contentType);
+        return new Edits(client, queries).edit(id, body, contentType, false);
     }
 
     /**

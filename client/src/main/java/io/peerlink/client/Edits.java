@@ -11,7 +11,8 @@ import java.util.concurrent.CompletableFuture;
 
 /** Edits messages, without revealing the new body of a sealed one to the routers that would refuse it. */
 record Edits(SessionClient client, Queries queries) {
-    CompletableFuture<Optional<Instant>> edit(MessageId id, byte[] body, String contentType) {
+    /** @param keepType whether the message keeps its type; {@code contentType} then serves only routers that cannot keep it */
+    CompletableFuture<Optional<Instant>> edit(MessageId id, byte[] body, String contentType, boolean keepType) {
         // The limits are those of a send. An edit has no recipient, so any valid name serves.
         Optional<PeerLinkException> invalid = client.validate(OutgoingMessage.bytes(client.name(), body, contentType));
         if (invalid.isPresent()) {
@@ -22,6 +23,7 @@ record Edits(SessionClient client, Queries queries) {
                 .setSequence(id.sequence())
                 .setBody(ByteString.copyFrom(body))
                 .setContentType(contentType)
+                .setKeepContentType(keepType)
                 .build();
         return requirePlain(id)
                 .thenCompose(plain -> queries.call(Rpc.EDIT_MESSAGE, request))

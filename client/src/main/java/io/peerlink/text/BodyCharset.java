@@ -6,6 +6,7 @@ import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Decodes a body by the charset of its content type. A content type without one means UTF-8. */
@@ -49,6 +50,15 @@ public final class BodyCharset {
         return declared(contentType)
                 .filter(label -> !label.equals(BINARY) && !isKnown(label))
                 .isEmpty();
+    }
+
+    /** Returns the content type for a UTF-8 body. It replaces any other declared charset, except {@code binary}. */
+    public static String labelledUtf8(String contentType) {
+        return PARAMETER
+                .matcher(contentType)
+                .replaceAll(found -> found.group(1) == null || found.group(1).matches("(?i)utf-?8|" + BINARY)
+                        ? Matcher.quoteReplacement(found.group())
+                        : "; charset=utf-8");
     }
 
     private static boolean isKnown(String label) {

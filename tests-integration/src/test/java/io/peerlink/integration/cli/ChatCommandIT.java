@@ -107,6 +107,24 @@ final class ChatCommandIT {
     }
 
     @Test
+    void anEditKeepsTheContentTypeUnlessItGivesOne() {
+        Terminal cli = new Terminal(ROUTER, data).register("jay");
+        cli.run("jay send jay 1 --content-type application/json");
+
+        cli.run("jay edit jay/1 2");
+        try (ShellProcess shell = cli.start("jay shell")) {
+            shell.type("EDIT jay/1 3", "Edited jay/1");
+            Terminal.finish(shell, 0);
+        }
+        assertThat(cli.json("jay history jay").toString())
+                .contains("\"content_type\":\"application/json\"", "\"text\":\"3\"");
+
+        cli.run("jay edit jay/1 a,b --content-type text/csv");
+        assertThat(cli.json("jay history jay").get("content_type").getAsString())
+                .isEqualTo("text/csv");
+    }
+
+    @Test
     @Tag("long")
     void editsReactsMutesAndExports() {
         Terminal cli = new Terminal(ROUTER, data).register("eve");

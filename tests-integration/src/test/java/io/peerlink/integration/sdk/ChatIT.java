@@ -257,6 +257,19 @@ final class ChatIT extends SdkFixture {
     }
 
     @Test
+    void anEditWithTextKeepsTheContentType() {
+        PeerLinkClient ann = connect("json-ann");
+        MessageId id = ann.send(OutgoingMessage.bytes(ann.name(), new byte[] {'1'}, "application/json"))
+                .id();
+
+        ann.chat().edit(id, "2").join();
+
+        assertThat(ann.chat().timeline(ann.name()).message(1).join())
+                .extracting(HistoryMessage::contentType, HistoryMessage::text)
+                .containsExactly("application/json", "2");
+    }
+
+    @Test
     void aTokenThatCannotReadEditsAndMutes() {
         PeerLinkClient ann = connect("self-ann");
         MessageId id = send(ann, connect("self-ben"), "old");

@@ -145,6 +145,28 @@ final class WebChatIT {
     }
 
     @Test
+    void anEditKeepsTheContentTypeUnlessItGivesOne() {
+        WebClient typist = web.register("typist");
+        WebClient sender = typist.withNewToken("{'scopes':['send']}");
+        String path = "/v1/conversations/typist/messages/";
+        Stream.of("application/json", "text/csv; charset=windows-1252", "image/png", "application/json")
+                .forEach(
+                        type -> typist.send("typist", "1", "Content-Type", type).expect(201));
+
+        sender.request("PATCH", path + 1, "2").expect(200);
+        sender.request("PATCH", path + 2, "é", "Content-Type", "application/x-www-form-urlencoded")
+                .expect(200);
+        sender.request("PATCH", path + 2, new byte[] {-127}).expect(400, "BAD_CONTENT_TYPE");
+        sender.request("PATCH", path + 3, new byte[] {-1}).expect(200);
+        sender.request("PATCH", path + 4, "two", "Content-Type", "text/plain").expect(200);
+        sender.request("PATCH", path + 5, "none").expect(404, "UNKNOWN_MESSAGE");
+
+        assertThat(typist.get("/v1/conversations/typist/messages").column("messages", "content_type"))
+                .containsExactly("application/json", "text/csv; charset=utf-8", "image/png", "text/plain");
+        assertThat(typist.get(path + 2).text("text")).isEqualTo("é");
+    }
+
+    @Test
     void aClosedDeviceCatchesUpWithMessagesChangesAndItsInbox() {
         WebClient hal = web.register("hal");
         WebClient hana = web.register("hana");

@@ -2,12 +2,17 @@ package io.peerlink.cli.command.peer;
 
 import io.peerlink.cli.connect.ConversationName;
 import io.peerlink.cli.output.ChatEvents;
+import io.peerlink.client.Chat;
+import io.peerlink.client.ErrorCode;
 import io.peerlink.client.MessageId;
 import io.peerlink.client.OutgoingMessage;
+import io.peerlink.client.PeerLinkException;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -34,7 +39,7 @@ public final class EditCommand implements Callable<Integer> {
             description = "the new text; - reads standard input")
     private List<String> words = new ArrayList<>();
 
-    @Option(names = "--content-type", paramLabel = "TYPE", description = "as for send")
+    @Option(names = "--content-type", paramLabel = "TYPE", description = "the new type (default: the message's type)")
     private @Nullable String contentType;
 
     @Override
@@ -44,8 +49,23 @@ public final class EditCommand implements Callable<Integer> {
                 ? MessageBody.ofBytes(message.conversation(), System.in.readAllBytes(), "standard input", contentType)
                 : MessageBody.ofArguments(message.conversation(), String.join(" ", words), contentType);
         return PeerTask.run(Objects.requireNonNull(spec), task -> {
-            task.await(task.client().chat().edit(message, content.body(), content.contentType()));
+            task.await(edit(task.client().chat(), message, content));
             task.printer().print(ChatEvents.edited(message));
         });
+    }
+
+    private CompletableFuture<?> edit(Chat chat, MessageId message, OutgoingMessage content) {
+        if (contentType != null) {
+            return chat.edit(message, content.body(), content.contentType());
+        }
+        if (content.contentType().equals(OutgoingMessage.TEXT)) {
+            return chat.edit(message, new String(content.body(), StandardCharsets.UTF_8));
+        }
+        // A text type cannot describe binary input.
+        return chat.edit(message, content.body())
+                .exceptionallyCompose(failure -> failure.getCause() instanceof PeerLinkException refusal
+                                && refusal.code() == ErrorCode.BAD_CONTENT_TYPE
+                        ? chat.edit(message, content.body(), content.contentType())
+                        : CompletableFuture.failedFuture(failure));
     }
 }

@@ -16,6 +16,7 @@ import io.peerlink.server.edge.application.GroupHandler;
 import io.peerlink.server.edge.auth.Principal;
 import io.peerlink.server.edge.chat.ChatChanges;
 import io.peerlink.server.edge.chat.ChatHandler;
+import io.peerlink.server.edge.chat.KeptContentType;
 import io.peerlink.server.edge.inbox.InboxHandler;
 import io.peerlink.server.edge.outbox.ErasureHandler;
 import io.peerlink.server.edge.outbox.OutboxHandler;
@@ -232,7 +233,15 @@ public final class LocalApi implements ClientApi, BackupApi {
     private void bindChatOperations(ChatHandler chat, ChatChanges changes) {
         query(Operations.LIST_CHANGES, TimelineQueries::listChanges);
         query(Operations.LIST_OWN_REACTIONS, ExportQueries::listReactions);
-        command(Operations.EDIT_MESSAGE, (caller, request, call) -> changes.edit(caller, request));
+        command(
+                Operations.EDIT_MESSAGE,
+                (caller, request, call) -> request.getKeepContentType()
+                        ? queries.run(
+                                        caller.peer(),
+                                        view -> KeptContentType.resolve(caller, view, request),
+                                        call.closed()::thenRun)
+                                .thenCompose(typed -> changes.edit(caller, typed))
+                        : changes.edit(caller, request));
         command(Operations.SET_REACTION, (caller, request, call) -> changes.react(caller, request));
         command(Operations.SET_MUTE, (caller, request, call) -> changes.mute(caller, request));
         query(Operations.LIST_CONVERSATIONS, chat::listConversations);

@@ -18,6 +18,7 @@ import io.peerlink.server.edge.web.routes.message.MessageRoutes;
 import io.peerlink.server.edge.web.routes.message.SendRequest;
 import io.peerlink.statemachine.Rejection;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** The routes for the history, its changes, edits and reactions. */
@@ -88,11 +89,15 @@ public final class TimelineRoutes {
     }
 
     private static CompletableFuture<Reply> edit(Exchange exchange) {
+        Optional<String> declared = SendRequest.declaredType(exchange);
+        // A leader that cannot keep the type applies this one.
+        String fallback = exchange.body().isValidUtf8() ? "" : "application/octet-stream";
         EditMessageRequest request = EditMessageRequest.newBuilder()
                 .setConversation(exchange.path("name"))
                 .setSequence(MessageRoutes.sequence(exchange))
                 .setBody(exchange.body())
-                .setContentType(SendRequest.contentType(exchange))
+                .setContentType(declared.orElse(fallback))
+                .setKeepContentType(declared.isEmpty())
                 .build();
         return exchange.callIdempotent(Operations.EDIT_MESSAGE, () -> request)
                 .thenApply(edited -> Reply.ok(Json.object(

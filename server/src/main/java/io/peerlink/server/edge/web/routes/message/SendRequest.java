@@ -76,20 +76,24 @@ public final class SendRequest {
         return Math.max(1, ttl.toMillis());
     }
 
-    public static String contentType(Exchange exchange) {
-        String declared = exchange.header("Content-Type").orElse("");
-        if (!declared.isEmpty() && !declared.equalsIgnoreCase(FORM)) {
-            requireValidText(declared, exchange.body());
-            return declared;
-        }
-        if (!exchange.body().isValidUtf8()) {
+    /** Returns the content type that the caller chose, if any. */
+    public static Optional<String> declaredType(Exchange exchange) {
+        Optional<String> declared =
+                exchange.header("Content-Type").filter(type -> !type.isEmpty() && !type.equalsIgnoreCase(FORM));
+        declared.ifPresent(type -> requireValidText(type, exchange.body()));
+        return declared;
+    }
+
+    private static String contentType(Exchange exchange) {
+        Optional<String> declared = declaredType(exchange);
+        if (declared.isEmpty() && !exchange.body().isValidUtf8()) {
             throw new Problem(
                     400,
                     ErrorCode.BAD_CONTENT_TYPE,
                     "the body has no content type and is not UTF-8 text",
                     "set Content-Type, for example to text/plain; charset=windows-1252, or to application/octet-stream");
         }
-        return "";
+        return declared.orElse("");
     }
 
     /**
