@@ -58,6 +58,7 @@
  * @property {"READY" | "DELAYED" | "LEASED" | "CONFIRMED" | "DEAD" | "FAILED" | "EXPIRED" | "CANCELLED"} state
  * @property {boolean} [cancelled] true for a cancellation, even if `state` reports it as EXPIRED
  * @property {boolean} [cancel_requested] the job is leased, and ends as CANCELLED unless its worker confirms it
+ * @property {string} [order_key]
  * @property {string} [blocked_by] with READY, the id of the job that holds the order key
  * @property {number} attempts
  * @property {number} [earlier_attempts]

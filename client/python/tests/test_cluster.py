@@ -7,6 +7,7 @@ import subprocess
 import sys
 import threading
 import time
+from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
 from datetime import datetime, timedelta
 from pathlib import Path
@@ -15,7 +16,8 @@ from typing import is_typeddict
 import pytest
 from generate_results import generate
 
-from peerlink import AsyncClient, Client, NoReplyError, PeerLinkError, Reaction, Reject, results
+from peerlink import AsyncClient, Client, Job, Json, NoReplyError, PeerLinkError, Reaction, Reject, results
+from peerlink._worker import Worker
 
 URLS = os.environ.get("PEERLINK_URLS", "")
 pytestmark = pytest.mark.skipif(not URLS, reason="PEERLINK_URLS is not set")
@@ -83,6 +85,20 @@ def test_a_device_catches_up_with_edits_and_reactions(peer, monkeypatch):
     monkeypatch.setattr("peerlink._chat.PAGE_MAX", 1)
     assert [each.text for each in reader.history("author", after=1, limit=2)] == ["b", "c"]
     assert [each.text for each in reader.history("author", limit=2)] == ["c", "d"]
+
+
+def test_an_edit_keeps_the_content_type_unless_the_caller_gives_one(peer: Callable[[str], Client]) -> None:
+    writer = peer("writer")
+
+    def edited(content_type: str, body: str | bytes, given: str | None = None) -> str:
+        sent = writer.send("writer", "1", content_type=content_type)
+        writer.edit(sent.id, body, content_type=given)
+        return writer.message(sent.id).content_type
+
+    assert edited("application/json", "2") == "application/json"
+    assert edited("image/png", b"\xff") == "image/png"
+    assert edited("application/json", "2", "text/csv") == "text/csv"
+    assert edited("text/plain", b"\xff") == "application/octet-stream"
 
 
 def test_titles_mutes_retention_and_unlisted_profiles(peer):
@@ -168,6 +184,40 @@ def test_a_cancelled_job_is_aborted_and_a_rejected_request_fails(peer):
     working.result(60)
 
 
+def test_a_blocking_handler_that_has_lost_its_lease_still_holds_its_order_key(
+    peer: Callable[[str], Client], monkeypatch: pytest.MonkeyPatch
+) -> None:
+    bank = peer("bank")
+    bank.create_queue("transfers", lease=3, backoff=0.001, max_attempts=100)
+    calls: list[str | None] = []
+    finish = threading.Event()
+    extend = Worker._extend
+
+    async def extend_retries(worker: Worker, lease: Json, job: Job) -> None:
+        if job.attempt > 1:
+            await extend(worker, lease, job)
+
+    def handle(job: Job) -> None:
+        calls.append(job.text)
+        if len(calls) == 1:
+            finish.wait(60)
+            calls.append("finished")
+
+    monkeypatch.setattr(Worker, "_extend", extend_retries)
+    working = background(bank.work, "transfers", handle, concurrency=2)
+    try:
+        slow = bank.send("transfers", "slow", order_key="k").id
+        eventually(lambda: bank.status(slow).job["attempts"] > 1)
+        bank.track(bank.send("transfers", "other").id, timeout=60)
+        finish.set()
+        bank.track(slow, timeout=60)
+    finally:
+        finish.set()
+        bank.stop()
+    working.result(60)
+    assert calls == ["slow", "other", "finished", "slow"]
+
+
 def test_a_dead_letter_can_block_its_order_key(peer):
     shop, clerk = peer("shop"), peer("clerk")
     shop.ensure_queue("orders", on_dead="block")
@@ -194,6 +244,7 @@ def test_a_dead_letter_can_block_its_order_key(peer):
     assert (blocked["id"], blocked["order_key"], blocked["blocked_by"]) == (second, "ü &1", first)
     shop.purge_dead("orders")
     assert shop.track(second, "READ", timeout=60).peer == "clerk"
+    assert shop.status(second).job["order_key"] == "ü &1"
     assert shop.status(second).job["history"][0]["instance"] == "pod-1"
     assert shop.update_queue("orders", on_dead="continue")["on_dead"] == "continue"
     clerk.stop()

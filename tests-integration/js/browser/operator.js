@@ -191,6 +191,26 @@ test("a blocked job leads to the replica that holds its order key", async (t) =>
   await page.getByText(`Blocked by ${first.id}`).waitFor();
 });
 
+test("dead letters, scheduled jobs and traces show their order keys", async (t) => {
+  const { http } = await program(t, "payer");
+  await http.request("POST", "/v1/queues", { json: { name: "payouts" } });
+  const send = (query) => http.request("POST", "/v1/conversations/payouts/messages", { json: {}, query });
+  const { id } = await send({ order_key: MARKUP });
+  await send({ order_key: "later", delay: "1h" });
+  const { lease } = await http.request("POST", "/v1/queues/payouts/leases");
+  await http.request("POST", `/v1/queues/payouts/leases/${lease}/reject`, { json: { jobs: [id] } });
+
+  const page = await openAsOperator(t);
+  const key = (table) => page.getByRole("table", { name: table }).locator(`[data-label="Order key"]`).textContent();
+  await view(page, "Queues");
+  await page.getByRole("link", { name: "payouts", exact: true }).click();
+  assert.equal(await key("Dead letters"), MARKUP);
+  await click(page, "Scheduled");
+  assert.equal(await key("Scheduled jobs"), "later");
+  await page.getByRole("link", { name: id }).click();
+  assert.equal(await page.locator("dt:text-is('Order key') + dd").textContent(), MARKUP);
+});
+
 test("a link shows only the queue that it names, from any page of the list", async (t) => {
   const owner = await program(t, "queue-maker");
   for (let number = 100; number <= 150; number++) await owner.queue(`zz-${number}`).create();

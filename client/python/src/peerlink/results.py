@@ -70,6 +70,7 @@ class JobStatus(TypedDict):
     state: Literal["READY", "DELAYED", "LEASED", "CONFIRMED", "DEAD", "FAILED", "EXPIRED", "CANCELLED"]
     cancelled: NotRequired[bool]
     cancel_requested: NotRequired[bool]
+    order_key: NotRequired[str]
     attempts: int
     earlier_attempts: NotRequired[int]
     until: str | None

@@ -6,8 +6,9 @@ import { Pager } from "../ui/forms.js";
 import { Empty, polled } from "../ui/states.js";
 import { table } from "../ui/table.js";
 import { ActionButton, toast } from "../ui/toasts.js";
+import { orderKeyColumn } from "./order-key.js";
 
-/** @typedef {{id: string, sequence: number, from: string, worker: string, reason: string, attempts: number, failed_at: string}} DeadLetter */
+/** @typedef {{id: string, sequence: number, from: string, worker: string, reason: string, attempts: number, failed_at: string, order_key?: string}} DeadLetter */
 
 const POLL_MS = 2_000;
 const PAGE = 25;
@@ -29,6 +30,7 @@ export function DeadLetters({ operator, queue, count }) {
   /** @type {import("../ui/table.js").Column<DeadLetter>[]} */
   const columns = [
     { title: "Job", cell: ({ id }) => html`<a class="mono" href=${`#/trace/${id}`} title="Trace">${id}</a>` },
+    ...orderKeyColumn(letters.data?.dead ?? []),
     { title: "Reason", kind: "text", cell: ({ reason }) => html`<span class="reason">${reason || "–"}</span>` },
     { title: "Sender", cell: ({ from }) => from },
     { title: "Worker", cell: ({ worker }) => worker },

@@ -6,6 +6,7 @@ import { Choice, Pager } from "../ui/forms.js";
 import { Empty, polled } from "../ui/states.js";
 import { table } from "../ui/table.js";
 import { toast } from "../ui/toasts.js";
+import { orderKeyColumn } from "./order-key.js";
 import { ScheduledJobs } from "./scheduled-jobs.js";
 
 /** @import { Operator } from "../operator.js" */
@@ -70,12 +71,11 @@ function JobList({ operator, path, state }) {
     { title: "Worker", cell: ({ history }) => html`<span class="reason">${history.map(workerOf).at(-1) ?? "–"}</span>` },
     { title: state === "leased" ? "Lease ends" : "Next attempt", cell: ({ until }) => (until ? `in ${duration(Date.parse(until) - Date.now())}` : "–") },
   ];
-  const orderKey = { title: "Order key", cell: (/** @type {Job} */ { order_key }) => html`<span class="mono reason">${order_key ?? "–"}</span>` };
   const blockedBy = { title: "Blocked by", cell: (/** @type {Job} */ { blocked_by }) => (blocked_by ? traceLink(blocked_by) : "–") };
   /** @type {import("../ui/table.js").Column<Job>[]} */
   const columns = [
     { title: "Job", cell: ({ id }) => traceLink(id) },
-    ...(jobs.data?.jobs.some((/** @type {Job} */ job) => job.order_key) ? [orderKey] : []),
+    ...orderKeyColumn(jobs.data?.jobs ?? []),
     { title: "Sender", cell: ({ sender }) => sender },
     { title: "Sent", cell: ({ sent_at }) => ago(sent_at) },
     ...({ blocked: [blockedBy], leased: attempt, delayed: attempt }[state] ?? []),

@@ -5,8 +5,9 @@ import { ConfirmButton } from "../ui/dialog.js";
 import { Pager } from "../ui/forms.js";
 import { Empty, polled } from "../ui/states.js";
 import { table } from "../ui/table.js";
+import { orderKeyColumn } from "./order-key.js";
 
-/** @typedef {{sender: string, schedule: string, due_at: string}} ScheduledJob */
+/** @typedef {{sender: string, schedule: string, due_at: string, order_key?: string}} ScheduledJob */
 
 const POLL_MS = 2_000;
 const PAGE = 10;
@@ -23,6 +24,7 @@ export function ScheduledJobs({ operator, queue }) {
   const columns = [
     { title: "Sender", cell: ({ sender }) => sender },
     { title: "Schedule", cell: ({ schedule }) => schedule },
+    ...orderKeyColumn(jobs.data?.scheduled ?? []),
     { title: "Due", cell: ({ due_at }) => dateTime(due_at) },
     { title: "Actions", kind: "actions", cell: action },
   ];

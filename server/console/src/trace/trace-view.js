@@ -81,6 +81,7 @@ function Trace({ operator, session, id }) {
       Sent: dateTime(status.sent_at),
       Expires: status.expires_at ? dateTime(status.expires_at) : "–",
       [status.job ? "Attempts" : "Recipients"]: status.job ? attemptsOf(status.job) : recipients,
+      ...(status.job?.order_key && { "Order key": status.job.order_key }),
     };
     const omitted = status.job ? attemptsOf(status.job) - status.job.history.length : 0;
     return html`

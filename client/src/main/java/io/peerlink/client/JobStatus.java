@@ -14,6 +14,7 @@ import java.util.Optional;
  * @param until when a DELAYED job becomes available, or when the lease of a LEASED job ends
  * @param cancelRequested true if the job is LEASED, and ends as CANCELLED unless its worker confirms it
  * @param blockedBy the job that holds this job's order key, if this job is READY but cannot be leased yet
+ * @param orderKey the job's {@linkplain OutgoingMessage#withOrderKey order key}, if it has one
  */
 public record JobStatus(
         State state,
@@ -21,7 +22,19 @@ public record JobStatus(
         List<Attempt> history,
         Optional<Instant> until,
         boolean cancelRequested,
-        Optional<MessageId> blockedBy) {
+        Optional<MessageId> blockedBy,
+        Optional<String> orderKey) {
+    /** Creates a status without an order key. */
+    public JobStatus(
+            State state,
+            int attempts,
+            List<Attempt> history,
+            Optional<Instant> until,
+            boolean cancelRequested,
+            Optional<MessageId> blockedBy) {
+        this(state, attempts, history, until, cancelRequested, blockedBy, Optional.empty());
+    }
+
     /** Creates the status of a job that is not blocked. */
     public JobStatus(
             State state, int attempts, List<Attempt> history, Optional<Instant> until, boolean cancelRequested) {
@@ -118,7 +131,8 @@ public record JobStatus(
                 job.getHistoryList().stream().map(JobStatus::attempt).toList(),
                 Reads.time(job.getUntilMs()),
                 job.getCancelRequested(),
-                job.getBlockedBy() == 0 ? Optional.empty() : Optional.of(new MessageId(queue, job.getBlockedBy())));
+                job.getBlockedBy() == 0 ? Optional.empty() : Optional.of(new MessageId(queue, job.getBlockedBy())),
+                Optional.of(job.getOrderKey()).filter(key -> !key.isEmpty()));
     }
 
     private static Attempt attempt(JobAttempt attempt) {

@@ -19,6 +19,7 @@ import java.util.Optional;
  * @param content the message while it waits. It is absent from the result of a send, and for a token without the scope {@code receive}.
  * @param message with SENT, the id that the message got
  * @param failure with FAILED, the reason
+ * @param orderKey the {@linkplain OutgoingMessage#withOrderKey order key} of a job while it waits. It is absent from the result of a send.
  */
 public record Schedule(
         long id,
@@ -27,7 +28,20 @@ public record Schedule(
         State state,
         Optional<Content> content,
         Optional<MessageId> message,
-        Optional<PeerLinkException> failure) {
+        Optional<PeerLinkException> failure,
+        Optional<String> orderKey) {
+    /** Creates a schedule without an order key. */
+    public Schedule(
+            long id,
+            String conversation,
+            Instant dueAt,
+            State state,
+            Optional<Content> content,
+            Optional<MessageId> message,
+            Optional<PeerLinkException> failure) {
+        this(id, conversation, dueAt, state, content, message, failure, Optional.empty());
+    }
+
     /** The state of a schedule. All but SCHEDULED are final. */
     public enum State {
         /** The message waits for its time. */
@@ -87,7 +101,8 @@ public record Schedule(
                 state == State.SENT
                         ? Optional.of(new MessageId(scheduled.getConversation(), scheduled.getSequence()))
                         : Optional.empty(),
-                scheduled.hasError() ? Optional.of(ErrorMapper.of(scheduled.getError())) : Optional.empty());
+                scheduled.hasError() ? Optional.of(ErrorMapper.of(scheduled.getError())) : Optional.empty(),
+                Optional.of(scheduled.getOrderKey()).filter(key -> !key.isEmpty()));
     }
 
     private static Content content(Messages message) {

@@ -1,5 +1,6 @@
 package io.peerlink.statemachine;
 
+import com.google.protobuf.ByteString;
 import java.util.List;
 import java.util.Optional;
 
@@ -56,6 +57,7 @@ public interface QueueView {
      * @param earlierAttempts the number of attempts before the job was last retried as a dead letter
      * @param history the newest attempts, oldest first
      * @param untilMs when a delayed job becomes available or a lease ends; otherwise 0
+     * @param metadata the stored metadata of the job's message, which holds its order key
      */
     record Job(
             State state,
@@ -64,7 +66,8 @@ public interface QueueView {
             List<Attempt> history,
             long untilMs,
             boolean cancelRequested,
-            long blockedBy) {}
+            long blockedBy,
+            ByteString metadata) {}
 
     enum State {
         READY,

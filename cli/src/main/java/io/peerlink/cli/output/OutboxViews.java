@@ -64,14 +64,16 @@ public final class OutboxViews {
     /** One row per pending schedule. */
     public static Table schedules(List<Schedule> schedules, OutputFormat format) {
         return new Table(
-                List.of("schedule", "conversation", "due_at", "text"),
-                schedules.stream()
-                        .map(schedule -> List.<Object>of(
-                                Long.toString(schedule.id()),
-                                schedule.conversation(),
-                                schedule.dueAt(),
-                                text(schedule, format)))
-                        .toList());
+                        List.of("schedule", "conversation", "due_at", "text"),
+                        schedules.stream()
+                                .map(schedule -> List.<Object>of(
+                                        Long.toString(schedule.id()),
+                                        schedule.conversation(),
+                                        schedule.dueAt(),
+                                        text(schedule, format)))
+                                .toList())
+                .withLabel(
+                        "order_key", schedules, schedule -> schedule.orderKey().orElse(""), format);
     }
 
     public static Table failedSchedules(List<Schedule> schedules) {
@@ -89,14 +91,15 @@ public final class OutboxViews {
 
     public static Table scheduledJobs(List<ScheduledJob> jobs, OutputFormat format) {
         return new Table(
-                List.of("sender", "schedule", "due_at", "text"),
-                jobs.stream()
-                        .map(job -> List.of(
-                                job.sender(),
-                                Long.toString(job.schedule().id()),
-                                job.schedule().dueAt(),
-                                text(job.schedule(), format)))
-                        .toList());
+                        List.of("sender", "schedule", "due_at", "text"),
+                        jobs.stream()
+                                .map(job -> List.of(
+                                        job.sender(),
+                                        Long.toString(job.schedule().id()),
+                                        job.schedule().dueAt(),
+                                        text(job.schedule(), format)))
+                                .toList())
+                .withLabel("order_key", jobs, job -> job.schedule().orderKey().orElse(""), format);
     }
 
     private static Object text(Schedule schedule, OutputFormat format) {

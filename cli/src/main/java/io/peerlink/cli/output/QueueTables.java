@@ -181,6 +181,7 @@ public final class QueueTables {
         if (job.cancelRequested()) {
             json.addProperty("cancel_requested", true);
         }
+        job.orderKey().ifPresent(key -> json.addProperty("order_key", key));
         job.blockedBy().ifPresent(holder -> json.addProperty("blocked_by", holder.toString()));
         String blocked = job.blockedBy().map(holder -> ",blocked_by:" + holder).orElse("");
         String worker = job.state() == JobStatus.State.LEASED

@@ -50,7 +50,7 @@ public final class ResultTables {
     }
 
     /** Returns a message's events in chronological order. A waiting message also gets a row for its expiry. */
-    public static Table trace(MessageStatus status) {
+    public static Table trace(MessageStatus status, OutputFormat format) {
         List<List<Object>> events = new ArrayList<>();
         MessageStatus.LogPlace log = status.log();
         events.add(List.of(
@@ -80,7 +80,11 @@ public final class ResultTables {
             }
         }
         events.sort(Comparator.comparing(event -> (Instant) event.get(0)));
-        return new Table(List.of("at", "what", "peer", "detail"), events);
+        Table table = new Table(List.of("at", "what", "peer", "detail"), events);
+        return status.job()
+                .flatMap(JobStatus::orderKey)
+                .map(key -> table.withLabel("order_key", events, event -> key, format))
+                .orElse(table);
     }
 
     /**

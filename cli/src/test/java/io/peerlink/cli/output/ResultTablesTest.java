@@ -22,13 +22,15 @@ final class ResultTablesTest {
     private static final Instant END = SENT.plusSeconds(3600);
 
     private static List<List<Object>> trace(RecipientStatus... recipients) {
-        return ResultTables.trace(new MessageStatus(
-                        new MessageId("team", 1),
-                        "alice",
-                        new MessageStatus.LogPlace(4, 17),
-                        SENT,
-                        END,
-                        List.of(recipients)))
+        return ResultTables.trace(
+                        new MessageStatus(
+                                new MessageId("team", 1),
+                                "alice",
+                                new MessageStatus.LogPlace(4, 17),
+                                SENT,
+                                END,
+                                List.of(recipients)),
+                        OutputFormat.PLAIN)
                 .rows();
     }
 

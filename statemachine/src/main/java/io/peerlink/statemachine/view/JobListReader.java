@@ -39,8 +39,7 @@ final class JobListReader {
         int skipped = 0;
         long next = Math.min(afterSequence, Long.MAX_VALUE - 1) + 1;
         for (JobRange row = find(state, next); row != null; row = find(state, next)) {
-            QueueView.Job status = JobStatusReader.job(rows, queue, row);
-            if (status.state() != state) {
+            if (JobStatusReader.state(row.state()) != state) {
                 next = row.last() + 1;
                 if (++skipped == SKIPPED_MAX) {
                     return new QueueView.JobPage(jobs, row.last());
@@ -53,6 +52,7 @@ final class JobListReader {
                 }
                 StateView.MessagesView job =
                         Objects.requireNonNull(messages.find(queue, next)).view(next);
+                QueueView.Job status = JobStatusReader.job(rows, queue, row, job.metadata());
                 jobs.add(new QueueView.ListedJob(SnapshotQueueView.withExpiry(job, row), status));
                 bytes += job.bodyBytes() + job.metadata().size() + row.run().getSerializedSize();
             }

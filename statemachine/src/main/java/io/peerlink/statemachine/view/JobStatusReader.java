@@ -1,5 +1,6 @@
 package io.peerlink.statemachine.view;
 
+import com.google.protobuf.ByteString;
 import io.peerlink.state.v1.AttemptRecord;
 import io.peerlink.state.v1.JobState;
 import io.peerlink.statemachine.QueueView;
@@ -35,7 +36,7 @@ final class JobStatusReader {
         return new FailureView(row.run().getReason(), row.run().getAttempts());
     }
 
-    static QueueView.Job job(Rows rows, String queue, JobRange row) {
+    static QueueView.Job job(Rows rows, String queue, JobRange row, ByteString metadata) {
         long untilMs = row.state() == JobState.JOB_DELAYED ? row.run().getAtMs() : 0;
         if (row.state() == JobState.JOB_LEASED) {
             AttemptRecord attempt = row.lastAttempt();
@@ -52,10 +53,11 @@ final class JobStatusReader {
                         .toList(),
                 untilMs,
                 row.run().getCancelRequested(),
-                row.state() == JobState.JOB_BLOCKED ? row.keyHolder(rows, queue) : 0);
+                row.state() == JobState.JOB_BLOCKED ? row.keyHolder(rows, queue) : 0,
+                metadata);
     }
 
-    private static QueueView.State state(JobState state) {
+    static QueueView.State state(JobState state) {
         return switch (state) {
             case JOB_BLOCKED -> QueueView.State.BLOCKED;
             case JOB_NEW, JOB_RETRY, JOB_TURN -> QueueView.State.READY;

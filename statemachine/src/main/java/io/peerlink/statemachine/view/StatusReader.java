@@ -103,7 +103,8 @@ final class StatusReader {
                 row.run().getExpiresAtMs(),
                 listed ? List.of(recipient) : List.of(),
                 false,
-                Optional.of(JobStatusReader.job(rows, conversation, row)),
+                Optional.of(JobStatusReader.job(
+                        rows, conversation, row, found.view(sequence).metadata())),
                 found.isRetracted(sequence));
     }
 

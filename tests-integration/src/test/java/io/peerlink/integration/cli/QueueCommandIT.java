@@ -220,6 +220,12 @@ final class QueueCommandIT {
         assertThat(cli.json("kim queue jobs keyed --state blocked").toString())
                 .contains("\"order_key\":\"c7\"", "\"blocked_by\":\"keyed/1\"");
         assertThat(cli.run("kim trace keyed/1")).anyMatch(line -> line.endsWith("leased kim pod-3"));
+        cli.run("kim send keyed three --order-key c7 --delay 1h");
+        for (String command : List.of("trace keyed/1", "scheduled ls", "queue jobs keyed --state scheduled")) {
+            assertThat(cli.run("kim " + command + " -o json").get(0))
+                    .as(command)
+                    .contains("\"order_key\":\"c7\"");
+        }
         cli.run("kim queue update keyed --on-dead continue");
         // The next tick releases the key.
         await().atMost(TestCluster.PATIENCE)

@@ -247,4 +247,26 @@ final class WebQueueIT {
         assertThat(ledger.post("/v1/queues/postings/leases?wait=30s", "").column("jobs", "id"))
                 .containsExactly("postings/2");
     }
+
+    @Test
+    void operatorsSeeTheOrderKeysOfDeadLettersSchedulesAndTraces() {
+        Fixture queue = queue("keyed", "");
+        String send = "/v1/conversations/keyed/messages?order_key=";
+        queue.owner().request("POST", send + "K%C3%B6ln", "secret").expect(201);
+        queue.owner().request("POST", send + "Bonn&delay=1h", "secret").expect(202);
+        queue.settle(queue.lease(""), "reject", "{'jobs':['keyed/1']}").expect(204);
+
+        assertThat(Stream.of("queues/keyed/dead", "messages/keyed/1").map(path -> web.get("/v1/cluster/" + path)))
+                .allSatisfy(response -> assertThat(response.expect(200).body())
+                        .contains("\"order_key\":\"Köln\"")
+                        .doesNotContain("secret"));
+        assertThat(Stream.of("queues/keyed/scheduled", "peers/keyed-owner/scheduled", "scheduled")
+                        .map(path -> web.get("/v1/cluster/" + path)))
+                .allSatisfy(response -> assertThat(response.expect(200).body())
+                        .contains("\"order_key\":\"Bonn\"")
+                        .doesNotContain("secret"));
+
+        queue.owner().delete("/v1/conversations/keyed/messages/1").expect(200);
+        assertThat(web.get("/v1/cluster/messages/keyed/1").expect(200).body()).doesNotContain("order_key");
+    }
 }

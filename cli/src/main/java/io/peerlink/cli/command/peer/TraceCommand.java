@@ -29,7 +29,10 @@ public final class TraceCommand implements Callable<Integer> {
     public Integer call() throws Exception {
         return PeerTask.run(Objects.requireNonNull(spec), task -> {
             MessageId message = task.await(ConversationName.resolveMessage(task.client(), id));
-            task.printer().print(ResultTables.trace(task.await(task.client().status(message))));
+            task.printer()
+                    .print(ResultTables.trace(
+                            task.await(task.client().status(message)),
+                            task.printer().format()));
         });
     }
 }

@@ -19,7 +19,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Validates a message's headers, order key and {@code in_reply_to}, and translates them to and from their stored form. */
-final class MetadataMapper {
+public final class MetadataMapper {
     private static final int HEADERS_MAX = 32;
     private static final int ORDER_KEY_BYTES_MAX = 128;
     private static final int ORDER_HASH_BYTES = 16;
@@ -105,6 +105,11 @@ final class MetadataMapper {
                         .encodeToString(Signatures.sha256(send.getOrderKeyBytes())
                                 .substring(0, ORDER_HASH_BYTES)
                                 .toByteArray());
+    }
+
+    /** Returns the order key in stored metadata, or an empty string. */
+    public static String orderKey(ByteString stored) {
+        return decode(stored).getOrderKey();
     }
 
     static Messages.Builder decode(ByteString stored) {

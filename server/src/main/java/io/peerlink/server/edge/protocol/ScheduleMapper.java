@@ -49,6 +49,7 @@ public final class ScheduleMapper {
                 .setDueAtMs(schedule.dueAtMs())
                 .setSequence(schedule.sequence());
         schedule.failure().ifPresent(rejection -> scheduled.setError(ErrorMapper.error(rejection)));
+        schedule.message().ifPresent(send -> scheduled.setOrderKey(MetadataMapper.orderKey(send.getMetadata())));
         schedule.message()
                 .filter(any -> withContent)
                 .ifPresent(send -> scheduled.setMessage(FrameMapper.messages(new MessagesView(

@@ -3,6 +3,7 @@ package io.peerlink.server.edge.query;
 import io.peerlink.protocol.v1.AttemptResult;
 import io.peerlink.protocol.v1.JobState;
 import io.peerlink.protocol.v1.JobStatus;
+import io.peerlink.server.edge.protocol.MetadataMapper;
 import io.peerlink.statemachine.QueueView;
 
 /** Translates the state of a job for {@code GetStatus}. */
@@ -18,6 +19,7 @@ public final class JobStatusMapper {
                             case BLOCKED -> JobState.JOB_READY;
                             default -> JobState.valueOf("JOB_" + job.state());
                         })
+                .setOrderKey(MetadataMapper.orderKey(job.metadata()))
                 .setBlockedBy(job.blockedBy())
                 .setCancelled(cancelled)
                 .setCancelRequested(job.cancelRequested())

@@ -9,6 +9,7 @@ import io.peerlink.protocol.v1.QueueInfo;
 import io.peerlink.protocol.v1.QueueSettings;
 import io.peerlink.server.edge.protocol.FailureMapper;
 import io.peerlink.server.edge.protocol.FrameMapper;
+import io.peerlink.server.edge.protocol.MetadataMapper;
 import io.peerlink.server.edge.query.JobStatusMapper;
 import io.peerlink.statemachine.MessageRetention;
 import io.peerlink.statemachine.Outcome;
@@ -112,6 +113,7 @@ final class QueueResponses {
                         .setSentAtMs(letter.job().sentAtMs())
                         .setContentType(letter.job().contentType())
                         .setBodyBytes(letter.job().bodyBytes())
+                        .setOrderKey(MetadataMapper.orderKey(letter.job().metadata()))
                         .setWorker(letter.worker())
                         .setFailure(FailureMapper.failure(letter.failure()))
                         .setFailedAtMs(letter.failedAtMs()));

@@ -241,6 +241,8 @@ public final class MessageJson {
                 Json.ifTrue(job.getCancelled()),
                 "cancel_requested",
                 Json.ifTrue(job.getCancelRequested()),
+                "order_key",
+                Json.ifNotEmpty(job.getOrderKey()),
                 "blocked_by",
                 Json.ifNotEmpty(job.getBlockedBy() == 0 ? "" : id(queue, job.getBlockedBy())),
                 "attempts",

@@ -150,6 +150,9 @@ public final class OutboxRoutes {
         if (scheduled.getSequence() > 0) {
             json.addProperty("id", MessageJson.id(conversation, scheduled.getSequence()));
         }
+        if (!scheduled.getOrderKey().isEmpty()) {
+            json.addProperty("order_key", scheduled.getOrderKey());
+        }
         if (scheduled.hasMessage()) {
             JsonObject content = MessageJson.single(scheduled.getMessage());
             List.of("id", "sender", "group", "sent_at").forEach(content::remove);

@@ -76,6 +76,7 @@ public final class InspectionRoutes {
                 "sequence", job.getSequence(),
                 "from", job.getSender(),
                 "sent_at", Json.time(job.getSentAtMs()),
+                "order_key", Json.ifNotEmpty(job.getOrderKey()),
                 "worker", job.getWorker(),
                 "reason", job.getFailure().getReason(),
                 "attempts", job.getFailure().getAttempts(),
