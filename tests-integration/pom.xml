@@ -39,6 +39,9 @@
 
   <build>
     <plugins>
+      <plugin><groupId>com.diffplug.spotless</groupId><artifactId>spotless-maven-plugin</artifactId>
+        <configuration><java><includes><include>src/test/java/**/*.java</include><include>acceptance/**/*.java</include></includes></java></configuration>
+      </plugin>
       <plugin><artifactId>maven-compiler-plugin</artifactId>
         <configuration>
           <annotationProcessorPaths combine.children="append">
