@@ -18,6 +18,8 @@ import org.rocksdb.LRUCache;
 final class RocksSettings implements AutoCloseable {
     private static final long MIB = 1L << 20;
     private static final long KIB = 1L << 10;
+
+    static final long MANIFEST_BYTES_MAX = MIB;
     /** Exceeds the length of every frequently rewritten key, so that each such key is its own prefix. */
     private static final int KEY_BYTES_MAX = 1024;
 
@@ -59,7 +61,7 @@ final class RocksSettings implements AutoCloseable {
                 .setMaxLogFileSize(4 * MIB)
                 // Every flush appends to the MANIFEST, and every checkpoint copies it. By default it grows to 1 GiB.
                 // RocksDB rewrites the MANIFEST at 1 MiB or at six times its compacted size, whichever is larger.
-                .setMaxManifestFileSize(MIB)
+                .setMaxManifestFileSize(MANIFEST_BYTES_MAX)
                 .setStatsDumpPeriodSec(0);
         handles.push(database);
         BlockBasedTableConfig tables = new BlockBasedTableConfig()

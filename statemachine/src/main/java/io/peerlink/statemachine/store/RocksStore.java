@@ -233,7 +233,11 @@ public final class RocksStore implements AutoCloseable {
                         bodies);
                 purgeId = id;
             }
-            return purge.step(freeBytes);
+            boolean complete = purge.step(freeBytes);
+            if (complete) {
+                ManifestRewrite.run(db, handle(ColumnFamily.APPLIED));
+            }
+            return complete;
         } catch (RocksDBException e) {
             throw new StoreException("purge failed", e);
         } finally {

@@ -1,9 +1,11 @@
 package io.peerlink.statemachine.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.BytesValue;
+import io.peerlink.statemachine.FileSearch;
 import io.peerlink.statemachine.snapshot.CheckpointFiles;
 import java.io.File;
 import java.nio.file.Path;
@@ -99,6 +101,24 @@ final class StoreDiskUseTest {
                 assertThat(manifests[0].length()).as("round %d", round).isLessThan(1_200_000);
                 CheckpointFiles.delete(copy);
             }
+        }
+    }
+
+    @Test
+    void aPurgeRemovesDeletedKeysFromTheManifest() {
+        Path live = directory.resolve("live");
+        try (RocksStore store = RocksStore.open(live)) {
+            commit(store, rows -> rows.put(TABLE, KeyCodec.name("secret"), BytesValue.getDefaultInstance()));
+            checkpoint(store);
+            commit(store, rows -> rows.delete(TABLE, KeyCodec.name("secret")));
+
+            assertThat(store.purge(1, Long.MAX_VALUE)).isTrue();
+
+            store.copyTo(directory.resolve("copy"));
+            assertThat(FileSearch.namesWith(directory.resolve("copy"), "secret"))
+                    .isEmpty();
+            await().untilAsserted(() -> assertThat(live.toFile().list((parent, name) -> name.startsWith("MANIFEST")))
+                    .hasSize(1));
         }
     }
 
