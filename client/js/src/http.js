@@ -181,10 +181,12 @@ export class HttpApi {
   /**
    * @param {string} id a message id
    * @param {string} key
+   * @param {{all?: boolean}} [options] `all` removes every peer's reaction with this key, which a group's owners and admins may do
    * @returns {Promise<void>}
    */
-  async unreact(id, key) {
-    return this.request("DELETE", reactionPath(id, key));
+  async unreact(id, key, { all = false, ...unknown } = {}) {
+    reportUnknown("unreact", unknown);
+    return this.request("DELETE", reactionPath(id, key) + (all ? "?all=true" : ""));
   }
 
   /**

@@ -21,6 +21,7 @@
  * @property {string} [text] present if the body is text
  * @property {string} [body_base64] present unless the body is exactly `text` in UTF-8
  * @property {boolean} [retracted]
+ * @property {boolean} [withheld] it was edited after this peer left the group, so its body is empty
  * @property {string} [edited_at]
  * @property {Reaction[]} [reactions]
  * @property {StateCounts} [states] on request, for this peer's messages

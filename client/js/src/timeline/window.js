@@ -4,8 +4,8 @@ import { fromJson, parseId } from "../messages.js";
 
 /**
  * A message that the routers have accepted. The object is replaced when the message changes.
- * @typedef {Omit<import("../messages.js").Content, "expiresAt"> & {key: string, pending: false, retracted: boolean, reactions: Reaction[],
- *     states: StateCounts | undefined}} TimelineMessage
+ * @typedef {Omit<import("../messages.js").Content, "expiresAt"> & {key: string, pending: false, retracted: boolean, withheld: boolean,
+ *     reactions: Reaction[], states: StateCounts | undefined}} TimelineMessage
  */
 
 /** @typedef {{sequence: number, json: StoredMessage, message: TimelineMessage}} Entry */
@@ -133,7 +133,7 @@ export class MessageWindow {
  */
 function entryOf(json, known) {
   if (known && JSON.stringify(known.json) === JSON.stringify(json)) return known;
-  const { id: key, retracted = false, reactions = [], states } = json;
+  const { id: key, retracted = false, withheld = false, reactions = [], states } = json;
   const content = fromJson(json);
-  return { sequence: content.sequence, json, message: { ...content, key, pending: false, retracted, reactions, states } };
+  return { sequence: content.sequence, json, message: { ...content, key, pending: false, retracted, withheld, reactions, states } };
 }

@@ -73,9 +73,10 @@ class ChatCalls:
         """Adds this peer's reaction. A key has 1 to 64 bytes without spaces, such as an emoji."""
         await self._transport.request("PUT", _reaction_path(id, key), repeatable=True)
 
-    async def unreact(self, id: str, key: str) -> None:
-        """Removes this peer's reaction if there is one."""
-        await self._transport.request("DELETE", _reaction_path(id, key), repeatable=True)
+    async def unreact(self, id: str, key: str, *, all: bool = False) -> None:
+        """Removes this peer's reaction if there is one. With `all`, a group's owner or admin removes every peer's."""
+        query = {"all": "true" if all else None}
+        await self._transport.request("DELETE", _reaction_path(id, key), query=query, repeatable=True)
 
     async def mute(self, name: str, *, until: Duration | datetime | None = None) -> None:
         """Stops the posts of `notify` webhooks for a conversation: for a duration, until a time, or until `unmute`."""

@@ -169,6 +169,7 @@ class ListedMessage(TypedDict):
     text: NotRequired[str]
     body_base64: NotRequired[str]
     retracted: NotRequired[bool]
+    withheld: NotRequired[bool]
     edited_at: NotRequired[str]
     reactions: NotRequired[list[ListedReaction]]
     states: NotRequired[dict[str, int]]

@@ -56,12 +56,14 @@ export function fromJson({ id, sender, sent_at, content_type, headers, in_reply_
 
 /**
  * @param {{id: string, sender: string, sentAt: Date, contentType?: string, headers?: Record<string, string>, inReplyTo?: string,
- *     text?: string, size?: number, retracted?: boolean}} parts `text` is absent if the body is not text, and only then is `size` needed
+ *     text?: string, size?: number, retracted?: boolean, withheld?: boolean}} parts `text` is absent if the body is not text, and only then
+ *     is `size` needed
  * @returns {ChatMessage}
  */
-function chatMessage({ id, sender, sentAt, contentType = "text/plain", headers = {}, inReplyTo, text, size = 0, retracted }) {
+function chatMessage({ id, sender, sentAt, contentType = "text/plain", headers = {}, inReplyTo, text, size = 0, retracted, withheld }) {
   const common = { id, sequence: sequenceOf(id), sender, sentAt, headers: Object.entries(headers), inReplyTo };
   if (retracted) return { ...common, text: "", note: "Message retracted", code: false, retracted };
+  if (withheld) return { ...common, text: "", note: "Edited after you left", code: false };
   if (contentType === "application/peerlink-e2ee") return { ...common, text: "", note: "End-to-end encrypted message", code: false };
   if (text === undefined) return { ...common, text: "", note: `${bytes(size)} of ${contentType}`, code: false };
   const omitted = text.length - TEXT_CHARACTERS_MAX;

@@ -3,6 +3,7 @@ package io.peerlink.client;
 import io.peerlink.client.encryption.Opener;
 import io.peerlink.client.session.Queries;
 import io.peerlink.client.session.Rpc;
+import io.peerlink.protocol.v1.ClearReactionRequest;
 import io.peerlink.protocol.v1.ConversationSummary;
 import io.peerlink.protocol.v1.GetPresenceRequest;
 import io.peerlink.protocol.v1.GetProfileRequest;
@@ -120,7 +121,7 @@ public final class Chat {
     /**
      * Adds this peer's reaction, unless it exists. Reactions are never sealed. Fails with TOO_MANY_REACTIONS or NOT_EDITABLE.
      *
-     * @param key 1 to 64 bytes without spaces or control characters, and not one or two dots (BAD_REQUEST)
+     * @param key 1 to 64 bytes of visible text without spaces, and not one or two dots (BAD_REQUEST)
      */
     public CompletableFuture<Void> react(MessageId id, String key) {
         return setReaction(id, key, false);
@@ -129,6 +130,16 @@ public final class Chat {
     /** Removes this peer's reaction if there is one. */
     public CompletableFuture<Void> unreact(MessageId id, String key) {
         return setReaction(id, key, true);
+    }
+
+    /** Removes all peers' reactions with this key from a group message. Owners and admins only (ROLE_TOO_LOW). */
+    public CompletableFuture<Void> clearReaction(MessageId id, String key) {
+        ClearReactionRequest request = ClearReactionRequest.newBuilder()
+                .setConversation(id.conversation())
+                .setSequence(id.sequence())
+                .setKey(key)
+                .build();
+        return queries.call(Rpc.CLEAR_REACTION, request).thenApply(done -> null);
     }
 
     private CompletableFuture<Void> setReaction(MessageId id, String key, boolean remove) {

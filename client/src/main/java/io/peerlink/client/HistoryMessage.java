@@ -70,6 +70,11 @@ public final class HistoryMessage {
         return new MessageId(run.getConversation(), run.getFirstSequence() + offset);
     }
 
+    /** Returns true if the message was edited after this peer left the group. It then has an empty body. */
+    public boolean isWithheld() {
+        return run.getWithheld();
+    }
+
     /** Returns true if the message was retracted. It then has an empty body and no headers. */
     public boolean isRetracted() {
         return run.getRetracted();

@@ -4,7 +4,9 @@ import io.peerlink.client.session.Queries;
 import io.peerlink.client.session.Rpc;
 import io.peerlink.protocol.v1.ListFailureReasonsRequest;
 import io.peerlink.protocol.v1.ListGroupsRequest;
+import io.peerlink.protocol.v1.ListInstanceLabelsRequest;
 import io.peerlink.protocol.v1.ListOwnReactionsRequest;
+import io.peerlink.protocol.v1.ListScheduledRequest;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
@@ -83,5 +85,43 @@ public final class OwnData {
                                         entry.getKeysList()))
                                 .toList(),
                         page.getCursor()));
+    }
+
+    /**
+     * The instance label with which this peer leased jobs.
+     *
+     * @param first the first of the consecutive jobs
+     * @param last the last of them
+     * @param instance the label
+     */
+    public record InstanceLabel(MessageId first, MessageId last, String instance) {}
+
+    /** Returns one page of this peer's labels on the stored jobs of a queue. A page before the last can be empty. */
+    public CompletableFuture<Page<InstanceLabel>> instanceLabels(String queue, String cursor, int limit) {
+        ListInstanceLabelsRequest request = ListInstanceLabelsRequest.newBuilder()
+                .setQueue(queue)
+                .setAfter(cursor)
+                .setPageSize(Reads.pageSize(limit))
+                .build();
+        return queries.call(Rpc.LIST_INSTANCE_LABELS, request)
+                .thenApply(page -> new Page<>(
+                        page.getLabelsList().stream()
+                                .map(label -> new InstanceLabel(
+                                        new MessageId(page.getQueue(), label.getFromSequence()),
+                                        new MessageId(page.getQueue(), label.getUpToSequence()),
+                                        label.getInstance()))
+                                .toList(),
+                        page.getCursor()));
+    }
+
+    /** Returns one page of this peer's pending schedules. Needs {@link TokenScope#SEND} and {@link TokenScope#RECEIVE}. */
+    public CompletableFuture<Page<ScheduledSend>> scheduled(String cursor, int limit) {
+        ListScheduledRequest request = ListScheduledRequest.newBuilder()
+                .setAfter(cursor)
+                .setPageSize(Reads.pageSize(limit))
+                .build();
+        return queries.call(Rpc.LIST_SCHEDULED, request)
+                .thenApply(page -> new Page<>(
+                        page.getScheduledList().stream().map(ScheduledSend::new).toList(), page.getCursor()));
     }
 }

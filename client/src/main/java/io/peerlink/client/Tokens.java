@@ -37,7 +37,9 @@ public interface Tokens {
     /** Revokes a token and ends its sessions. Fails with UNKNOWN_TOKEN if the peer has no token with this id. */
     CompletableFuture<Void> revoke(String id);
 
-    /** Like {@link #revoke}, for a token that has leaked. It also pauses the webhooks and fails the schedules that the token created. */
+    /** Like {@link #revoke}, for a token that has leaked. It also revokes the tokens that descend from it, except this client's own,
+     * and pauses the webhooks and fails the schedules that any of them created.
+     */
     default CompletableFuture<Void> revokeCompromised(String id) {
         throw new UnsupportedOperationException("this implementation cannot revoke a compromised token");
     }

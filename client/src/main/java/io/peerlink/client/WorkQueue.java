@@ -87,14 +87,18 @@ public final class WorkQueue {
                 .build());
     }
 
-    /** Joins the queue like {@link PeerLinkClient#joinGroup}, but also succeeds if this peer is already a member. */
+    /** Joins the queue like {@link PeerLinkClient#joinGroup}, but also succeeds if this peer is already a member. Fails with NOT_A_QUEUE for a group. */
     public CompletableFuture<Void> join() {
-        return Groups.joinUnlessMember(client, name);
+        // The request to join would also accept a plain group.
+        return Groups.recover(info(), ErrorCode.NOT_A_MEMBER, () -> Groups.joinUnlessMember(client, name));
     }
 
     /** Leaves the queue. Fails with LAST_OWNER. */
     public CompletableFuture<Void> leave() {
-        return client.leaveGroup(name).thenApply(change -> null);
+        // An invited peer is not a member yet, and declines by leaving.
+        return Groups.recover(info(), ErrorCode.NOT_A_MEMBER, () -> CompletableFuture.completedFuture(null))
+                .thenCompose(isQueue -> client.leaveGroup(name))
+                .thenApply(change -> null);
     }
 
     /** Returns the queue's settings and counts. */

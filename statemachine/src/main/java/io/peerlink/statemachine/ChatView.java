@@ -13,7 +13,7 @@ public interface ChatView {
      */
     Optional<ConversationPage> conversations(String peer, ListPosition after, int conversationsMax);
 
-    /** Returns the first reply to a message that the peer sent, from a recipient of that message or a worker that leased it. */
+    /** Returns the first reply to a message that the peer sent, from a recipient of that message or a worker that leased it. The message may have been trimmed. */
     Optional<Reply> reply(String requester, String conversation, long sequence);
 
     Optional<Profile> profile(String peer);
@@ -69,8 +69,9 @@ public interface ChatView {
 
     /**
      * @param inboxSequence the reply's position in the requester's inbox
+     * @param requestRead whether the replier's read mark has passed the request
      */
-    record Reply(StateView.MessagesView message, long inboxSequence) {}
+    record Reply(StateView.MessagesView message, long inboxSequence, boolean requestRead) {}
 
     record Profile(String peer, String displayName, String description, List<String> tags, boolean listed) {}
 

@@ -30,8 +30,11 @@ public final class Formats {
     /** The format of version 0.4. It adds proposals, edits, reactions, mutes and retention per group, ties schedules and webhooks to their credentials, and extends erasure to failure reasons. */
     public static final int VERSION_0_4 = 15;
 
+    /** The format of version 0.5. It adds a cursor for receipts, charges edits, records the lineage of tokens, and keeps the final states of trimmed messages. */
+    public static final int VERSION_0_5 = 16;
+
     /** The highest log format that this version reads and writes. */
-    public static final int NEWEST = VERSION_0_4;
+    public static final int NEWEST = VERSION_0_5;
 
     private static final int BASELINE_TABLES = 3;
     private static final int SESSION_DELIVERY_TABLES = 4;
@@ -39,6 +42,7 @@ public final class Formats {
     private static final int QUEUES_AND_CHAT_TABLES = 6;
     private static final int APPLICATIONS_TABLES = 7;
     private static final int VERSION_0_4_TABLES = 8;
+    private static final int VERSION_0_5_TABLES = 9;
 
     private Formats() {}
 
@@ -75,12 +79,16 @@ public final class Formats {
                 };
             case FREE_NAME, ASSIGN_PEER, TRIM, WITHDRAW, CANCEL_SCHEDULE, ERASE_PEER, COMPLETE_PURGE -> APPLICATIONS;
             case PADDING, GRANT_BACK_END, BACK_END_COMMAND, WEBHOOK_COMMAND, WEBHOOK_PROGRESS -> APPLICATIONS;
-            case OPERATOR_COMMAND, PROPOSAL, CHAT_COMMAND -> VERSION_0_4;
+            case OPERATOR_COMMAND, PROPOSAL -> VERSION_0_4;
+            case CHAT_COMMAND -> command.getChatCommand().hasClearReaction() ? VERSION_0_5 : VERSION_0_4;
         };
     }
 
     /** Returns the table format that corresponds to a cluster format. */
     public static int tables(int clusterFormat) {
+        if (clusterFormat >= VERSION_0_5) {
+            return VERSION_0_5_TABLES;
+        }
         if (clusterFormat >= VERSION_0_4) {
             return VERSION_0_4_TABLES;
         }

@@ -30,8 +30,14 @@ public interface OutboxView {
     /** Returns the final state of the sender's direct message that was deleted because its recipient was erased, if that is still known. */
     Optional<StateView.RecipientView> erasedRecipient(String sender, String conversation, long sequence);
 
+    /** Returns the outcome of the sender's message if it was trimmed while its idempotency key is still valid. */
+    Optional<FinalStatus> finalStatus(String sender, String conversation, long sequence);
+
     /** Returns the failure reasons in a conversation that the peer wrote or that concern its messages. A page before the last can be short or empty. */
     ReasonPage failureReasons(String peer, String conversation, ByteString after, int reasonsMax);
+
+    /** Like {@link #failureReasons}, for the instance labels with which the peer leased jobs of a queue. */
+    LabelPage instanceLabels(String peer, String queue, ByteString after, int labelsMax);
 
     /** Returns for how long the oldest schedule that is due has been waiting for its release; 0 if none is due. */
     long overdueMs();
@@ -67,10 +73,18 @@ public interface OutboxView {
     /** @param next empty on the last page */
     record SchedulePage(List<Schedule> schedules, ByteString next) {}
 
+    /** @param partial some recipients of a large group are omitted, but each state that occurred is listed */
+    record FinalStatus(StateView.MessageStatus status, boolean partial) {}
+
     record Reason(long firstSequence, long lastSequence, String author, String text) {}
 
     /** @param next empty on the last page */
     record ReasonPage(List<Reason> reasons, ByteString next) {}
+
+    record Label(long firstSequence, long lastSequence, String instance) {}
+
+    /** @param next empty on the last page */
+    record LabelPage(List<Label> labels, ByteString next) {}
 
     enum ErasureState {
         HIDDEN,

@@ -147,6 +147,9 @@ public sealed interface Outcome {
      */
     record MessageChanged(String conversation, long editedAtMs) implements Outcome {}
 
+    /** @param continueAfter if peers may still have the key, the position for the next command; otherwise empty */
+    record ReactionCleared(String continueAfter) implements Outcome {}
+
     /**
      * @param recipients the number of recipients that the command examined
      * @param worker the worker that holds the job; empty if the message is not a leased job

@@ -170,10 +170,12 @@ public enum Rejection {
     BAD_RETENTION(103),
     /** Rejected by the edge: the title is too long or has control characters. */
     BAD_TITLE(104),
-    /** Rejected by the edge: the order key is too long or has control characters. */
+    /** Rejected by the edge: the order key is too long, or is not visible text. */
     BAD_ORDER_KEY(105),
     /** A send with an order key names no queue. */
-    ORDER_WITHOUT_QUEUE(106);
+    ORDER_WITHOUT_QUEUE(106),
+    /** The caller's scopes permit it to join only with an invitation, and it has none. */
+    INVITATION_NEEDED(107);
 
     private final int number;
 

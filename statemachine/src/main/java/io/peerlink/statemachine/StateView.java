@@ -1,6 +1,7 @@
 package io.peerlink.statemachine;
 
 import com.google.protobuf.ByteString;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -37,7 +38,8 @@ public interface StateView {
     /**
      * Returns a page of a peer's inbox in order, omitting messages that have ended (LEFT or EXPIRED).
      *
-     * @param afterSequence the page starts after this inbox sequence or after the confirmed cursor, whichever is higher
+     * @param afterSequence the page starts after this inbox sequence or after the confirmed cursor, whichever is higher. Readers of
+     *     receipts only have their own cursor, which can be ahead.
      * @param filter which entries to include
      * @param deliveriesMax the limit on messages plus receipts; positive
      * @param bytesMax the page ends with the message that reaches this many body bytes
@@ -293,6 +295,7 @@ public interface StateView {
      * @param firstSequence the conversation sequence of the first message, from 1
      * @param bodies one per message; never empty
      * @param metadata a serialized {@code MessageMetadata} that the messages share; empty if they have none
+     * @param withheld the bodies and the content type are empty, because the messages were edited after the viewer left the group
      */
     record MessagesView(
             String conversation,
@@ -304,7 +307,9 @@ public interface StateView {
             List<ByteString> bodies,
             ByteString metadata,
             boolean retracted,
-            long editedAtMs) {
+            long editedAtMs,
+            boolean withheld) {
+
         /** Messages that are neither retracted nor edited. */
         public MessagesView(
                 String conversation,
@@ -315,7 +320,18 @@ public interface StateView {
                 String contentType,
                 List<ByteString> bodies,
                 ByteString metadata) {
-            this(conversation, firstSequence, sender, sentAtMs, expiresAtMs, contentType, bodies, metadata, false, 0);
+            this(
+                    conversation,
+                    firstSequence,
+                    sender,
+                    sentAtMs,
+                    expiresAtMs,
+                    contentType,
+                    bodies,
+                    metadata,
+                    false,
+                    0,
+                    false);
         }
 
         /** Messages without metadata. */
@@ -328,6 +344,22 @@ public interface StateView {
                 String contentType,
                 List<ByteString> bodies) {
             this(conversation, firstSequence, sender, sentAtMs, expiresAtMs, contentType, bodies, ByteString.EMPTY);
+        }
+
+        /** Returns the messages without the fields that an edit replaces. */
+        public MessagesView withoutBodies() {
+            return new MessagesView(
+                    conversation,
+                    firstSequence,
+                    sender,
+                    sentAtMs,
+                    expiresAtMs,
+                    "",
+                    Collections.nCopies(bodies.size(), ByteString.EMPTY),
+                    metadata,
+                    retracted,
+                    editedAtMs,
+                    true);
         }
 
         /** Returns the total size of the bodies. */
@@ -405,7 +437,24 @@ public interface StateView {
             List<RecipientView> recipients,
             boolean more,
             Optional<QueueView.Job> job,
-            boolean retracted) {}
+            boolean retracted) {
+        /** Selects from a complete list of recipients. The parameters are as in {@link StateView#status}. */
+        public MessageStatus page(boolean lackingOnly, String afterPeer, int recipientsMax) {
+            List<RecipientView> selected = recipients.stream()
+                    .filter(recipient -> !lackingOnly || recipient.state() == RecipientState.SENT)
+                    .filter(recipient -> recipient.peer().compareTo(afterPeer) > 0)
+                    .toList();
+            return new MessageStatus(
+                    sender,
+                    position,
+                    sentAtMs,
+                    expiresAtMs,
+                    selected.stream().limit(recipientsMax).toList(),
+                    selected.size() > recipientsMax,
+                    job,
+                    retracted);
+        }
+    }
 
     record PendingPage(long count, boolean more, List<PendingView> oldest) {}
 

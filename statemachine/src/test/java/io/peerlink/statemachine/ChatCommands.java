@@ -39,6 +39,17 @@ final class ChatCommands {
                         .setReact(ChatCommand.React.newBuilder().setKey(key).setRemove(true)));
     }
 
+    static Command clearReaction(String peer, String group, long sequence, String key, String afterPeer) {
+        return build(
+                peer,
+                group,
+                ChatCommand.newBuilder()
+                        .setSequence(sequence)
+                        .setClearReaction(ChatCommand.ClearReaction.newBuilder()
+                                .setKey(key)
+                                .setAfterPeer(afterPeer)));
+    }
+
     static Command mute(String peer, String conversation, long untilMs) {
         return build(peer, conversation, ChatCommand.newBuilder().setMuteUntilMs(untilMs));
     }

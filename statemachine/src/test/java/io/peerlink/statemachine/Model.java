@@ -49,6 +49,7 @@ final class Model {
         final Map<Long, Session> sessions = new TreeMap<>();
         long incarnations;
         long confirmed;
+        long receiptsConfirmed;
         PublishKeys published = PublishKeys.getDefaultInstance();
         final TreeSet<String> blocked = new TreeSet<>();
         /** Maps each group to the inviter. */
@@ -330,6 +331,9 @@ final class Model {
         }
         if (command.getInboxSequence() > peer.inbox.size()) {
             return new Outcome.Refused(Rejection.CURSOR_BEYOND_HEAD);
+        }
+        if (command.getReceiptsOnly() && format >= Formats.VERSION_0_5) {
+            peer.receiptsConfirmed = Math.max(peer.receiptsConfirmed, command.getInboxSequence());
         }
         Map<String, List<ModelMessage>> passed = new TreeMap<>();
         while (peer.confirmed < command.getInboxSequence()) {

@@ -77,7 +77,8 @@ final class ModelComparison {
     private void compareInbox(String name, Model.Peer peer) {
         for (InboxFilter filter : InboxFilter.values()) {
             List<InboxEntry> expected = new ArrayList<>();
-            for (int i = (int) peer.confirmed; i < peer.inbox.size(); i++) {
+            long confirmed = Math.max(peer.confirmed, filter == InboxFilter.RECEIPTS ? peer.receiptsConfirmed : 0);
+            for (int i = (int) confirmed; i < peer.inbox.size(); i++) {
                 Entry entry = peer.inbox.get(i);
                 ModelMessage message = entry.message();
                 if (entry.receipt() != null) {

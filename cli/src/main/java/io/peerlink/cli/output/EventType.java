@@ -46,6 +46,7 @@ public enum EventType {
     TOKEN("token"),
     WEBHOOK("webhook"),
     FAILURE_REASON("failure_reason"),
+    INSTANCE_LABEL("instance_label"),
     INVITED("invited", "Invited"),
     REMOVED("removed", "Removed"),
     BANNED("banned", "Banned"),

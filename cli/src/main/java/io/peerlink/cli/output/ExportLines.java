@@ -8,8 +8,10 @@ import io.peerlink.client.HistoryMessage;
 import io.peerlink.client.OwnData;
 import io.peerlink.client.Profile;
 import io.peerlink.client.Schedule;
+import io.peerlink.client.ScheduledSend;
 import io.peerlink.client.TokenInfo;
 import io.peerlink.client.WebhookStatus;
+import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -43,8 +45,21 @@ public final class ExportLines {
         write(EventType.BLOCKED, ResultTables.blocked(List.of(peer)));
     }
 
-    public void scheduled(Schedule schedule) {
-        write(EventType.SCHEDULED, OutboxViews.schedules(List.of(schedule), OutputFormat.JSON));
+    public void scheduled(ScheduledSend send) {
+        Table summary = OutboxViews.schedules(List.of(send.schedule()), OutputFormat.JSON);
+        JsonObject fields = summary.json(summary.rows().get(0));
+        JsonObject headers = new JsonObject();
+        send.headers().forEach(headers::addProperty);
+        fields.add("headers", headers);
+        send.inReplyTo().ifPresent(id -> fields.addProperty("in_reply_to", id.toString()));
+        send.orderKey().ifPresent(key -> fields.addProperty("order_key", key));
+        send.schedule().content().ifPresent(content -> {
+            fields.addProperty("content_type", content.contentType());
+            if (content.text().isEmpty()) {
+                fields.addProperty("body_base64", Base64.getEncoder().encodeToString(send.body()));
+            }
+        });
+        write(EventType.SCHEDULED, fields);
     }
 
     public void failedSchedule(Schedule schedule) {
@@ -76,6 +91,14 @@ public final class ExportLines {
                                 reason.first().toString(), reason.last().toString(), reason.author(), reason.text()))));
     }
 
+    public void instanceLabel(OwnData.InstanceLabel label) {
+        write(
+                EventType.INSTANCE_LABEL,
+                new Table(
+                        List.of("first_id", "id", "instance"),
+                        List.of(List.of(label.first().toString(), label.last().toString(), label.instance()))));
+    }
+
     public void reactions(OwnData.Reactions own) {
         own.keys().forEach(key -> write(EventType.REACTED, Printer.json(ChatEvents.reacted(own.message(), key))));
     }
@@ -85,7 +108,9 @@ public final class ExportLines {
     }
 
     public void message(HistoryMessage message) {
-        write(EventType.MESSAGE, Printer.json(OutputEvent.Received.of(message)));
+        JsonObject fields = Printer.json(OutputEvent.Received.of(message));
+        message.orderKey().ifPresent(key -> fields.addProperty("order_key", key));
+        write(EventType.MESSAGE, fields);
     }
 
     private void write(EventType type, Table row) {

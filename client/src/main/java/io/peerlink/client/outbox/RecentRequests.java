@@ -2,10 +2,12 @@ package io.peerlink.client.outbox;
 
 import io.peerlink.client.ErrorCode;
 import io.peerlink.client.PeerLinkException;
+import io.peerlink.protocol.v1.ClearReactionRequest;
 import io.peerlink.protocol.v1.CreateTokenRequest;
 import io.peerlink.protocol.v1.EditMessageRequest;
 import io.peerlink.protocol.v1.GetHistoryRequest;
 import io.peerlink.protocol.v1.ListChangesRequest;
+import io.peerlink.protocol.v1.ListInstanceLabelsRequest;
 import io.peerlink.protocol.v1.ListOwnReactionsRequest;
 import io.peerlink.protocol.v1.Profile;
 import io.peerlink.protocol.v1.PutUserRequest;
@@ -19,7 +21,7 @@ import io.peerlink.protocol.v1.UpdateGroupRequest;
 import io.peerlink.protocol.v1.UpdateQueueRequest;
 import java.util.Set;
 
-/** Recognizes the requests that need log format 15. An older router would not know the call, or would silently ignore a field. */
+/** Recognizes the requests that need log format 15 or 16. An older router would not know the call, or would silently ignore a field. */
 public final class RecentRequests {
     private static final int FORMAT = 15;
     private static final Set<Class<?>> CALLS = Set.of(
@@ -29,11 +31,15 @@ public final class RecentRequests {
             ListOwnReactionsRequest.class,
             SetMuteRequest.class);
 
+    private static final Set<Class<?>> CALLS_OF_16 =
+            Set.of(ClearReactionRequest.class, ListInstanceLabelsRequest.class);
+
     private RecentRequests() {}
 
     /** Returns true if a router whose highest format is {@code format} must not get this session request or unary request. */
     public static boolean isTooNew(Object request, int format) {
-        return format < FORMAT && (CALLS.contains(request.getClass()) || hasRecentField(request));
+        return (format < FORMAT && (CALLS.contains(request.getClass()) || hasRecentField(request)))
+                || (format <= FORMAT && CALLS_OF_16.contains(request.getClass()));
     }
 
     /** Returns the error for a request that was withheld. */

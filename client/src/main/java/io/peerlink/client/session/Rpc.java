@@ -10,6 +10,8 @@ import io.peerlink.protocol.v1.AwaitReplyRequest;
 import io.peerlink.protocol.v1.AwaitReplyResponse;
 import io.peerlink.protocol.v1.BackEndsGrpc;
 import io.peerlink.protocol.v1.ChatGrpc;
+import io.peerlink.protocol.v1.ClearReactionRequest;
+import io.peerlink.protocol.v1.ClearReactionResponse;
 import io.peerlink.protocol.v1.CreateTokenRequest;
 import io.peerlink.protocol.v1.CreateTokenResponse;
 import io.peerlink.protocol.v1.DeadLetterChange;
@@ -49,6 +51,8 @@ import io.peerlink.protocol.v1.ListFailureReasonsRequest;
 import io.peerlink.protocol.v1.ListFailureReasonsResponse;
 import io.peerlink.protocol.v1.ListGroupsRequest;
 import io.peerlink.protocol.v1.ListGroupsResponse;
+import io.peerlink.protocol.v1.ListInstanceLabelsRequest;
+import io.peerlink.protocol.v1.ListInstanceLabelsResponse;
 import io.peerlink.protocol.v1.ListInvitationsRequest;
 import io.peerlink.protocol.v1.ListInvitationsResponse;
 import io.peerlink.protocol.v1.ListJobsRequest;
@@ -129,6 +133,8 @@ public final class Rpc<Q, R> {
             new Rpc<>(QueriesGrpc.getListFormerGroupsMethod());
     public static final Rpc<ListFailureReasonsRequest, ListFailureReasonsResponse> LIST_FAILURE_REASONS =
             new Rpc<>(QueriesGrpc.getListFailureReasonsMethod());
+    public static final Rpc<ListInstanceLabelsRequest, ListInstanceLabelsResponse> LIST_INSTANCE_LABELS =
+            new Rpc<>(QueriesGrpc.getListInstanceLabelsMethod());
 
     public static final Rpc<RotateKeyRequest, RotateKeyResponse> ROTATE_KEY =
             new Rpc<>(AccountsGrpc.getRotateKeyMethod());
@@ -176,6 +182,8 @@ public final class Rpc<Q, R> {
             new Rpc<>(ChatGrpc.getEditMessageMethod());
     public static final Rpc<SetReactionRequest, SetReactionResponse> SET_REACTION =
             new Rpc<>(ChatGrpc.getSetReactionMethod());
+    public static final Rpc<ClearReactionRequest, ClearReactionResponse> CLEAR_REACTION =
+            new Rpc<>(ChatGrpc.getClearReactionMethod());
     public static final Rpc<ListOwnReactionsRequest, ListOwnReactionsResponse> LIST_OWN_REACTIONS =
             new Rpc<>(ChatGrpc.getListOwnReactionsMethod());
     public static final Rpc<SetMuteRequest, SetMuteResponse> SET_MUTE = new Rpc<>(ChatGrpc.getSetMuteMethod());

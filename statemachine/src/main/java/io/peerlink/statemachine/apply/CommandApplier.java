@@ -68,6 +68,9 @@ public final class CommandApplier {
         if (formatBefore < Formats.VERSION_0_4 && state.entry().reached(Formats.VERSION_0_4)) {
             new IndexMigration(state).start();
         }
+        if (formatBefore < Formats.VERSION_0_5 && state.entry().reached(Formats.VERSION_0_5)) {
+            new TextMigration(state).start();
+        }
     }
 
     /** @throws IllegalStateException if this version does not know the command, because skipping it would make the routers diverge */

@@ -9,13 +9,13 @@ import io.peerlink.statemachine.Formats;
 import io.peerlink.statemachine.Outcome.RequestResult;
 import io.peerlink.statemachine.Rejection;
 import io.peerlink.statemachine.state.EntryState;
+import io.peerlink.statemachine.state.FinalStates;
 import io.peerlink.statemachine.state.OutcomeSpans;
 import io.peerlink.statemachine.state.ScheduledTask;
 import io.peerlink.statemachine.state.Schedules;
 import io.peerlink.statemachine.state.Tables;
 import io.peerlink.statemachine.store.KeyCodec;
 import io.peerlink.statemachine.store.Transaction;
-import java.time.Duration;
 import java.util.function.Supplier;
 
 /**
@@ -26,7 +26,7 @@ import java.util.function.Supplier;
  */
 final class IdempotencyKeys {
     /** How long a key is kept. Part of the log format. */
-    static final long RETENTION_MS = Duration.ofHours(24).toMillis();
+    static final long RETENTION_MS = FinalStates.RETENTION_MS;
 
     private IdempotencyKeys() {}
 
@@ -53,6 +53,9 @@ final class IdempotencyKeys {
                             .setFirstMessageSequence(sent.firstMessageSequence())
                             .setRecipients(sent.recipients()))
                     .setAtMs(sent.sentAtMs());
+            if (state.entry().reached(Formats.VERSION_0_5)) {
+                state.messages().of(sent.conversation()).markKeyed(sent.firstMessageSequence());
+            }
         } else if (result instanceof RequestResult.Scheduled scheduled) {
             record.setScheduled(OutcomeSpans.span(scheduled));
             if (state.entry().reached(Formats.VERSION_0_4)) {

@@ -18,6 +18,7 @@ import io.peerlink.statemachine.apply.retention.RecipientPager;
 import io.peerlink.statemachine.apply.shared.RowBudget;
 import io.peerlink.statemachine.apply.withdraw.ErasureApplier;
 import io.peerlink.statemachine.state.EntryState;
+import io.peerlink.statemachine.state.FinalStates;
 import io.peerlink.statemachine.state.Hold;
 import io.peerlink.statemachine.state.Purges;
 import io.peerlink.statemachine.state.ScheduledTask;
@@ -148,6 +149,18 @@ final class TickApplier {
                     state.clockMs(),
                     due -> budget.takeAbove(rowsMax / 8),
                     due -> new ScheduleRevocation(state).resume(due, budget));
+        }
+        if (state.entry().reached(Formats.VERSION_0_5)) {
+            work(
+                    ScheduledTask.Type.FINAL_STATES,
+                    state.clockMs() - FinalStates.RETENTION_MS,
+                    due -> budget.takeAbove(rowsMax / 8),
+                    due -> budget.charge(FinalStates.expire(state, due)));
+            work(
+                    ScheduledTask.Type.TEXT_MIGRATION,
+                    state.clockMs(),
+                    due -> budget.takeAbove(rowsMax / 8),
+                    due -> new TextMigration(state).resume(due, budget));
         }
         // Leave tasks run last, so that a peer that leaves repeatedly cannot starve the other tasks.
         work(

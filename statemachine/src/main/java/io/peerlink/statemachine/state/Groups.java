@@ -212,6 +212,14 @@ public final class Groups {
                 KeyCodec.name(group),
                 NameRecord.newBuilder().setKind(NameKind.DELETED_GROUP).build());
         forgetReaders(group);
+        if (entry.reached(Formats.VERSION_0_5)) {
+            forgetTitle(group);
+        }
+    }
+
+    /** Deletes the title of a deleted group. No erasure would find it, because the title's author is not recorded. */
+    public void forgetTitle(String group) {
+        store(group, existing(group).clearTitle());
     }
 
     /** Returns how many times the name has been freed. An invitation from an earlier generation is invalid. */

@@ -15,18 +15,28 @@ public final class InboxShares {
 
     /** Adds to a sender's share. Negative amounts release part of it. */
     public static void add(Transaction transaction, String peer, String sender, long messages, long bytes) {
-        ShareRecord before = of(transaction, peer, sender);
+        ShareRecord.Builder share = of(transaction, peer, sender).toBuilder();
+        store(
+                transaction,
+                peer,
+                sender,
+                share.setMessages(share.getMessages() + messages).setBytes(share.getBytes() + bytes));
+    }
+
+    /** Like {@link #add}, for the bytes by which an edit enlarged a message. */
+    static void addEdited(Transaction transaction, String peer, String sender, long bytes) {
+        if (bytes != 0) {
+            ShareRecord.Builder share = of(transaction, peer, sender).toBuilder();
+            store(transaction, peer, sender, share.setEditedBytes(share.getEditedBytes() + bytes));
+        }
+    }
+
+    private static void store(Transaction transaction, String peer, String sender, ShareRecord.Builder share) {
         byte[] key = KeyCodec.names(peer, sender);
-        if (before.getMessages() + messages == 0) {
+        if (share.getMessages() == 0 && share.getEditedBytes() == 0) {
             transaction.delete(Tables.INBOX_SHARES, key);
         } else {
-            transaction.put(
-                    Tables.INBOX_SHARES,
-                    key,
-                    ShareRecord.newBuilder()
-                            .setMessages(before.getMessages() + messages)
-                            .setBytes(before.getBytes() + bytes)
-                            .build());
+            transaction.put(Tables.INBOX_SHARES, key, share.build());
         }
     }
 }

@@ -171,6 +171,13 @@ public final class OpenConversation {
         return first;
     }
 
+    /** Records that a message of the open run has an idempotency key. */
+    public void markKeyed(long sequence) {
+        if (run != null && sequence >= runFirst) {
+            run.addKeyedOffsets((int) (sequence - runFirst));
+        }
+    }
+
     void seal(Transaction transaction, TaskQueue taskQueue) {
         MessageRun.Builder sealed = run;
         if (sealed == null) {

@@ -27,7 +27,9 @@ public final class OpenInbox {
     private final long storedConfirmed;
     private long head;
     private long confirmed;
+    private long receiptsConfirmed;
     private long waitingBytes;
+    private long editedBytes;
     private final boolean countsReceipts;
     private long waitingReceipts;
     private boolean expiryScheduled;
@@ -71,7 +73,9 @@ public final class OpenInbox {
         this.closed = stored.getClosed();
         this.head = stored.getHead();
         this.confirmed = stored.getConfirmed();
+        this.receiptsConfirmed = stored.getReceiptsConfirmed();
         this.waitingBytes = stored.getWaitingBytes();
+        this.editedBytes = stored.getEditedBytes();
         this.storedHead = head;
         this.storedConfirmed = confirmed;
     }
@@ -86,6 +90,21 @@ public final class OpenInbox {
 
     public long confirmed() {
         return confirmed;
+    }
+
+    /** Records that a reader of receipts only has acknowledged up to this sequence. */
+    public void confirmReceipts(long upTo) {
+        if (upTo > Math.max(confirmed, receiptsConfirmed)) {
+            receiptsConfirmed = upTo;
+            changed = true;
+        }
+    }
+
+    /** Counts the bytes that an edit added to a pending direct message. A negative amount releases them. */
+    void addEditedBytes(long amount) {
+        editedBytes += amount;
+        waitingBytes += amount;
+        changed = true;
     }
 
     /** Returns the body bytes of {@link #waitingMessages}. */
@@ -257,6 +276,9 @@ public final class OpenInbox {
     }
 
     private void release(Transaction transaction, MessageSpan span) {
+        if (editedBytes > 0 && Conversations.isDirect(span.getConversation())) {
+            EditCharges.release(transaction, this, span);
+        }
         if (span.getCharged()) {
             InboxShares.add(transaction, peer, span.getSender(), -span.getCount(), -span.getBytes());
         } else if (!Conversations.isDirect(span.getConversation())) {
@@ -289,6 +311,8 @@ public final class OpenInbox {
                             .setListBucketSize(listBucketSize)
                             .setEndingsBelow(endingsBelow)
                             .setClosed(closed)
+                            .setReceiptsConfirmed(receiptsConfirmed > confirmed ? receiptsConfirmed : 0)
+                            .setEditedBytes(editedBytes)
                             .build());
         }
     }

@@ -194,6 +194,12 @@ public final class Peers {
         store(name, existing(name).setPresenceHidden(hidden));
     }
 
+    public void setStaysUnlisted(String name, boolean unlisted) {
+        if (existing(name).getStaysUnlisted() != unlisted) {
+            store(name, existing(name).setStaysUnlisted(unlisted));
+        }
+    }
+
     public void polled(String name) {
         store(name, existing(name).setPolledAtMs(clockMs));
     }

@@ -67,7 +67,11 @@ public record ScheduledTask(Type type, long timeMs, String name, long number, lo
         /** The migration to log format 15 continues in phase {@code number}, at the key that {@code peer} has in hex. */
         INDEXING(19),
         /** The deleted and retracted messages {@code number} to {@code upTo} of conversation {@code name} lose their reactions. */
-        CHANGE_CLEANUP(20);
+        CHANGE_CLEANUP(20),
+        /** Like {@link #INDEXING}, for the migration to log format 16. */
+        TEXT_MIGRATION(21),
+        /** The final states of the trimmed messages {@code number} to {@code upTo} of conversation {@code name} are deleted. */
+        FINAL_STATES(22);
 
         private final byte number;
 

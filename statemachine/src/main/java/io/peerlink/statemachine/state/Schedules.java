@@ -12,6 +12,7 @@ import io.peerlink.statemachine.Rejection;
 import io.peerlink.statemachine.store.KeyCodec;
 import io.peerlink.statemachine.store.Rows;
 import io.peerlink.statemachine.store.Transaction;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -75,12 +76,19 @@ public final class Schedules {
     }
 
     /** Stores a pending schedule and returns its id. */
-    public long add(String sender, String conversation, long dueAtMs, SendMessage message, long token) {
+    public long add(
+            String sender,
+            String conversation,
+            long dueAtMs,
+            SendMessage message,
+            long token,
+            List<Long> tokenAncestors) {
         ScheduleRecord schedule = ScheduleRecord.newBuilder()
                 .setConversation(conversation)
                 .setCreatedAtMs(clockMs)
                 .setDueAtMs(dueAtMs)
                 .setToken(token)
+                .addAllTokenAncestors(tokenAncestors)
                 .setSend(message.toByteString())
                 .build();
         long id = peers.scheduleAdded(sender, schedule.getSend().size());
@@ -122,7 +130,7 @@ public final class Schedules {
     /** Ends a pending schedule, and keeps its result without the message. */
     public ScheduleRecord end(String sender, long id, ScheduleRecord pending, ScheduleRecord.Builder result) {
         unlist(sender, id, pending);
-        ScheduleRecord ended = result.clearSend().build();
+        ScheduleRecord ended = result.clearSend().clearTokenAncestors().build();
         transaction.put(Tables.SCHEDULES, KeyCodec.numbered(sender, id), ended);
         tasks.put(new ScheduledTask(
                 ScheduledTask.Type.ENDED_SCHEDULE, Math.max(clockMs, pending.getKeyExpiresAtMs()), sender, id));

@@ -54,6 +54,11 @@ public final class StoredRun {
         return row.getTerm() == 0 ? LogPosition.NONE : new LogPosition(row.getTerm(), row.getIndex());
     }
 
+    /** Returns the offsets of the messages that have an idempotency key, in ascending order. */
+    public List<Integer> keyedOffsets() {
+        return row.getKeyedOffsetsList();
+    }
+
     public int spanCount() {
         return ends.length;
     }

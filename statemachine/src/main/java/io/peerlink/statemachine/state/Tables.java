@@ -8,8 +8,10 @@ import io.peerlink.state.v1.ChangedMessageRecord;
 import io.peerlink.state.v1.ConversationRecord;
 import io.peerlink.state.v1.CursorRecord;
 import io.peerlink.state.v1.DueRecord;
+import io.peerlink.state.v1.EditChargeRecord;
 import io.peerlink.state.v1.EndingRecord;
 import io.peerlink.state.v1.ErasureRecord;
+import io.peerlink.state.v1.FinalStateRecord;
 import io.peerlink.state.v1.FloorRecord;
 import io.peerlink.state.v1.FormerMemberRecord;
 import io.peerlink.state.v1.GroupRecord;
@@ -125,6 +127,10 @@ public final class Tables {
             new Table<>(ColumnFamily.ORDER_KEYS, OrderKeyRecord.parser());
     public static final Table<JobPointer> BLOCKED_JOBS = new Table<>(ColumnFamily.BLOCKED_JOBS, JobPointer.parser());
     public static final Table<JobPointer> TURNS = new Table<>(ColumnFamily.TURNS, JobPointer.parser());
+    public static final Table<EditChargeRecord> EDIT_CHARGES =
+            new Table<>(ColumnFamily.EDIT_CHARGES, EditChargeRecord.parser());
+    public static final Table<FinalStateRecord> FINAL_STATES =
+            new Table<>(ColumnFamily.FINAL_STATES, FinalStateRecord.parser());
 
     private static final byte[] APPLIED_KEY = KeyCodec.name("applied");
 

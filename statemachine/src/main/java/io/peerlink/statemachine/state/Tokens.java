@@ -57,9 +57,19 @@ public final class Tokens {
      * Stores a token.
      *
      * @param expiresAtMs 0 if it never expires
+     * @param ancestors as in {@link #ancestors}
      */
-    public TokenView add(String peer, TokenGrant grant, long expiresAtMs) {
-        return add(peer, grant, TokenRecord.newBuilder().setExpiresAtMs(expiresAtMs));
+    public TokenView add(String peer, TokenGrant grant, long expiresAtMs, List<Long> ancestors) {
+        return add(
+                peer,
+                grant,
+                TokenRecord.newBuilder().setExpiresAtMs(expiresAtMs).addAllAncestors(ancestors));
+    }
+
+    /** Returns the ids of the tokens that created this one, directly or through others. Empty for a token from before log format 16. */
+    public List<Long> ancestors(String peer, ByteString hash) {
+        TokenRecord record = hash.isEmpty() ? null : transaction.get(Tables.TOKENS, key(peer, hash));
+        return record == null ? List.of() : record.getAncestorsList();
     }
 
     /** Stores the token of a registration, which never expires. */

@@ -37,7 +37,7 @@ public final class Webhooks {
     }
 
     /**
-     * Pauses the webhook if this token of the peer set it, or may have set it.
+     * Pauses the webhook if this token of the peer or one of its descendants set it, or may have set it.
      *
      * @param generation replaces the webhook's generation, so that a post in flight confirms nothing
      */
@@ -45,7 +45,9 @@ public final class Webhooks {
         WebhookRecord webhook = find(owner);
         if (webhook != null
                 && webhook.getSetBy().equals(peer)
-                && (!webhook.hasToken() || webhook.getToken() == token)) {
+                && (!webhook.hasToken()
+                        || webhook.getToken() == token
+                        || webhook.getTokenAncestorsList().contains(token))) {
             put(owner, webhook.toBuilder().setPaused(true).setRevoked(true).setGeneration(generation));
         }
     }

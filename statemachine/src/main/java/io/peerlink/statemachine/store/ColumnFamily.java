@@ -126,7 +126,11 @@ public enum ColumnFamily {
     // queue |0| order key |0| position -> JobPointer: the rows in state JOB_BLOCKED
     BLOCKED_JOBS(58),
     // queue |0| turn -> JobPointer: the rows in state JOB_TURN
-    TURNS(59);
+    TURNS(59),
+    // recipient |0| conversation |0| sequence -> EditChargeRecord: pending direct messages that edits have enlarged
+    EDIT_CHARGES(60),
+    // conversation |0| sequence -> FinalStateRecord: trimmed messages whose idempotency keys have not expired
+    FINAL_STATES(61);
 
     private static final int LAST_OF_BASELINE = 22;
 

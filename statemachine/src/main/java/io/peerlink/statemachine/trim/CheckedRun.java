@@ -1,6 +1,9 @@
 package io.peerlink.statemachine.trim;
 
+import io.peerlink.log.v1.FinalState;
+import io.peerlink.state.v1.FinalStateRecord;
 import io.peerlink.statemachine.state.Entitlements;
+import io.peerlink.statemachine.state.FinalStates;
 import io.peerlink.statemachine.state.Interval;
 import io.peerlink.statemachine.state.StoredRun;
 import java.util.ArrayList;
@@ -14,7 +17,22 @@ final class CheckedRun {
     private final Interval sequences;
     private final List<StoredRun.Span> spans;
     private final List<Long> jobRows = new ArrayList<>();
+    private final List<FinalState.Builder> keyed = new ArrayList<>();
     private long finalAtMs;
+
+    /** @param clockMs decides whether the idempotency keys of the run have expired */
+    CheckedRun(long first, StoredRun run, long clockMs) {
+        this(first, run);
+        if (run.sentAtMs() + FinalStates.RETENTION_MS > clockMs) {
+            run.keyedOffsets()
+                    .forEach(offset -> keyed.add(FinalState.newBuilder()
+                            .setSequence(first + offset)
+                            .setRecord(FinalStateRecord.newBuilder()
+                                    .setSender(run.sender(offset))
+                                    .setSentAtMs(run.sentAtMs())
+                                    .setExpiresAtMs(run.expiresAtMs(offset)))));
+        }
+    }
 
     CheckedRun(long first, StoredRun run) {
         this.sequences = new Interval(first, first + run.length() - 1);
@@ -42,6 +60,11 @@ final class CheckedRun {
     /** Returns the first sequences of the run's rows in JOBS, which must be deleted with it. */
     List<Long> jobRows() {
         return jobRows;
+    }
+
+    /** Returns the messages whose idempotency keys outlast the run, still without their recipients. */
+    List<FinalState.Builder> keyed() {
+        return keyed;
     }
 
     /** Returns the last sequence in the range that was addressed to the peer, or 0 if there is none. */

@@ -1,6 +1,7 @@
 package io.peerlink.statemachine.trim;
 
 import io.peerlink.log.v1.ConversationTrim;
+import io.peerlink.log.v1.FinalState;
 import io.peerlink.state.v1.FloorRecord;
 import io.peerlink.state.v1.GroupRecord;
 import io.peerlink.state.v1.MessageRun;
@@ -41,6 +42,8 @@ final class RunSelection {
     private final Times times;
     private final PlanBudget budget;
     private final List<CheckedRun> window = new ArrayList<>();
+
+    private int keyedMessages;
 
     /** The first sequence after the window. */
     private long next;
@@ -106,6 +109,7 @@ final class RunSelection {
         boolean young = row.value().getSentAtMs() > times.cutoffMs();
         boolean full = !window.isEmpty()
                 && (window.size() == runsMax
+                        || keyedMessages >= runsMax
                         || budget.isExhausted()
                         || first - lastOfWindow().sequences().last() > GAP_MAX);
         budget.chargeRow(row.value().getSerializedSize());
@@ -114,7 +118,8 @@ final class RunSelection {
             laterSinceMs = young ? row.value().getSentAtMs() : 0;
             return false;
         }
-        window.add(new CheckedRun(first, new StoredRun(row.value())));
+        window.add(new CheckedRun(first, new StoredRun(row.value()), times.clockMs()));
+        keyedMessages += lastOfWindow().keyed().size();
         return true;
     }
 
@@ -140,11 +145,13 @@ final class RunSelection {
     private void decide(ConversationTrim.Builder trim) {
         List<Long> runs = new ArrayList<>();
         List<Long> jobs = new ArrayList<>();
+        List<FinalState.Builder> keyed = new ArrayList<>();
         long oldestKept = next;
         for (CheckedRun run : window) {
             if (run.finalAtMs() <= times.cutoffMs()) {
                 runs.add(run.sequences().first());
                 jobs.addAll(run.jobRows());
+                keyed.addAll(run.keyed());
             } else {
                 oldestKept = Math.min(oldestKept, run.sequences().first());
                 long sinceMs = run.isPending() ? times.clockMs() : run.finalAtMs();
@@ -157,5 +164,9 @@ final class RunSelection {
         floor.setCheckedBelow(next).setUncheckedSinceMs(laterSinceMs);
         trim.addAllRuns(Deltas.of(runs)).addAllJobs(Deltas.of(jobs));
         budget.chargeKeys((long) runs.size() + jobs.size());
+        if (!keyed.isEmpty()) {
+            new FinalStateCollector(rows, conversation, keyed, budget).collect();
+            keyed.forEach(trim::addFinalStates);
+        }
     }
 }

@@ -122,7 +122,10 @@ final class ChangeReader {
                         .getReactionsList();
         List<String> own =
                 counts.isEmpty() ? List.of() : Reactions.keysOf(rows, viewer, conversation, message.firstSequence());
+        Departure departure = counts.isEmpty() || visibleFrom > 0 ? null : Departure.of(rows, conversation, viewer);
         return counts.stream()
+                .filter(count ->
+                        departure == null || own.contains(count.getKey()) || !departure.hides("", count.getAddedAtMs()))
                 .map(count -> new Reaction(count.getKey(), count.getCount(), own.contains(count.getKey())))
                 .toList();
     }
@@ -171,7 +174,7 @@ final class ChangeReader {
                 incomplete = true;
                 return false;
             }
-            StateView.MessagesView message = row.view(sequence);
+            StateView.MessagesView message = Departure.visible(rows, viewer, row.view(sequence));
             bytes += message.bodyBytes() + message.metadata().size();
             runBytes += row.run().bytes();
             more = !found.isEmpty()

@@ -63,6 +63,7 @@ final class DigestReader {
             case SCHEDULED_JOBS, REVOCATIONS, FORMER_MEMBERS, FORMER_MEMBERSHIPS, REASON_LOCATIONS, HOLD -> true;
             case REVISIONS, CHANGES, CHANGED_MESSAGES, REACTIONS, REACTORS, MUTES -> true;
             case UNLISTED_PROFILES, SHORT_RETENTIONS, ORDER_KEYS, BLOCKED_JOBS, TURNS -> true;
+            case EDIT_CHARGES, FINAL_STATES -> true;
         };
     }
 }

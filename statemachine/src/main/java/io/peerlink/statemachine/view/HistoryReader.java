@@ -50,7 +50,7 @@ final class HistoryReader {
         if (beforeSequence > 0) {
             last = Math.min(last, beforeSequence - 1);
         }
-        Page page = new Page(messagesMax);
+        Page page = new Page(viewer, messagesMax);
         Interval membership = latestVisible(viewer, last);
         for (int passed = 0; membership != null && !page.more && last >= oldest; passed++) {
             if (passed == MEMBERSHIPS_MAX) {
@@ -65,7 +65,7 @@ final class HistoryReader {
 
     /** Reads the oldest visible messages of a range, which must lie between the floor and the last message. */
     HistoryPage readForward(String viewer, Interval range, int messagesMax) {
-        Page page = new Page(messagesMax);
+        Page page = new Page(viewer, messagesMax);
         Interval newest = range.isEmpty() ? null : latestVisible(viewer, range.last());
         if (newest != null) {
             Interval earlier = range.clip(1, newest.first() - 1);
@@ -124,13 +124,15 @@ final class HistoryReader {
     }
 
     /** Collects messages in the order of reading. The first message that does not fit sets {@code more}. */
-    private static final class Page {
+    private final class Page {
+        private final String viewer;
         private final int messagesMax;
         private final List<MessagesView> collected = new ArrayList<>();
         private long bodyBytes;
         private boolean more;
 
-        private Page(int messagesMax) {
+        private Page(String viewer, int messagesMax) {
+            this.viewer = viewer;
             this.messagesMax = messagesMax;
         }
 
@@ -145,7 +147,8 @@ final class HistoryReader {
             return row.first() > interval.first();
         }
 
-        private boolean add(MessagesView message) {
+        private boolean add(MessagesView stored) {
+            MessagesView message = Departure.visible(rows, viewer, stored);
             bodyBytes += message.bodyBytes() + message.metadata().size();
             // The first message is always included, so that paging makes progress even if the message is too large.
             boolean tooLarge = bodyBytes > StateView.HISTORY_BODY_BYTES_MAX && !collected.isEmpty();

@@ -45,13 +45,15 @@ final class InboxReader {
     }
 
     /**
-     * The start of a page.
+     * The start of a page, and the entries that it includes.
      *
-     * @param skipsConfirmed whether to start after the confirmed cursor if it is above {@code afterSequence}
+     * @param skipsConfirmed whether to start after the confirmed cursor for this filter if it is above {@code afterSequence}
      */
-    record Start(long afterSequence, boolean skipsConfirmed) {
+    record Start(long afterSequence, InboxFilter filter, boolean skipsConfirmed) {
         long after(CursorRecord cursor) {
-            return skipsConfirmed ? Math.max(afterSequence, cursor.getConfirmed()) : afterSequence;
+            long confirmed =
+                    Math.max(cursor.getConfirmed(), filter == InboxFilter.RECEIPTS ? cursor.getReceiptsConfirmed() : 0);
+            return skipsConfirmed ? Math.max(afterSequence, confirmed) : afterSequence;
         }
     }
 
@@ -72,7 +74,8 @@ final class InboxReader {
         return row != null && !row.value().getRewritten();
     }
 
-    InboxPage read(Start start, InboxFilter filter, int deliveriesMax, long bytesMax) {
+    InboxPage read(Start start, int deliveriesMax, long bytesMax) {
+        InboxFilter filter = start.filter();
         var cursor = rows.get(Tables.CURSORS, KeyCodec.name(peer));
         if (cursor == null) {
             return new InboxPage(List.of(), 0, false);
@@ -162,7 +165,7 @@ final class InboxReader {
                     sequence++;
                     continue;
                 }
-                MessagesView batch = found.view(sequence, messagesMax, bytesMax - bytes);
+                MessagesView batch = Departure.visible(rows, peer, found.view(sequence, messagesMax, bytesMax - bytes));
                 entries.add(new InboxEntry.MessagesEntry(firstInbox + (sequence - first), batch));
                 deliveries += batch.bodies().size();
                 bytes += batch.bodyBytes() + batch.metadata().size();

@@ -70,7 +70,8 @@ final class MessageReader {
                     bodies.subList(0, messages),
                     run.metadata(offset),
                     run.isRetracted(offset),
-                    run.editedAtMs(offset));
+                    run.editedAtMs(offset),
+                    false);
         }
 
         boolean isRetracted(long sequence) {

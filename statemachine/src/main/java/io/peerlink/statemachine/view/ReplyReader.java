@@ -1,11 +1,15 @@
 package io.peerlink.statemachine.view;
 
 import io.peerlink.state.v1.AttemptRecord;
+import io.peerlink.state.v1.ConversationRecord;
+import io.peerlink.state.v1.FormerMemberRecord;
 import io.peerlink.state.v1.ReplyRecord;
 import io.peerlink.statemachine.ChatView;
 import io.peerlink.statemachine.Conversations;
 import io.peerlink.statemachine.state.Entitlements;
+import io.peerlink.statemachine.state.FormerMembers;
 import io.peerlink.statemachine.state.JobRange;
+import io.peerlink.statemachine.state.Marks;
 import io.peerlink.statemachine.state.Replies;
 import io.peerlink.statemachine.state.Tables;
 import io.peerlink.statemachine.store.KeyCodec;
@@ -32,18 +36,25 @@ final class ReplyReader {
 
     Optional<ChatView.Reply> read() {
         MessageReader.Found sent = messages.find(request.conversation(), request.sequence());
-        if (sent == null || !sent.sender(request.sequence()).equals(request.requester())) {
+        if (sent == null ? !isTrimmed() : !sent.sender(request.sequence()).equals(request.requester())) {
             return Optional.empty();
         }
-        return repliers().stream()
+        long sentAtMs = sent == null ? 0 : sent.run().sentAtMs();
+        return repliers(sent == null).stream()
                 .distinct()
                 .flatMap(replier -> replyOf(replier).stream())
-                .filter(reply -> reply.message().sentAtMs() >= sent.run().sentAtMs())
+                .filter(reply -> reply.message().sentAtMs() >= sentAtMs)
                 .min(Comparator.comparingLong(ChatView.Reply::inboxSequence));
     }
 
+    /** Returns true if the request, which is not stored, did exist. Its replies can outlast it. */
+    private boolean isTrimmed() {
+        ConversationRecord record = rows.get(Tables.CONVERSATIONS, KeyCodec.name(request.conversation()));
+        return record != null && request.sequence() > 0 && request.sequence() <= record.getLastSequence();
+    }
+
     /** Returns the peers whose replies count. Any peer can claim to answer any message. */
-    private List<String> repliers() {
+    private List<String> repliers(boolean trimmed) {
         String conversation = request.conversation();
         if (Conversations.isDirect(conversation)) {
             return Conversations.otherSide(conversation, request.requester()).stream()
@@ -55,15 +66,25 @@ final class ReplyReader {
                     .map(AttemptRecord::getWorker)
                     .toList();
         }
-        List<String> claimants = new ArrayList<>();
+        boolean isJob = rows.get(Tables.QUEUES, KeyCodec.name(conversation)) != null;
+        List<String> repliers = new ArrayList<>();
+        int[] claims = {0};
         byte[] prefix = request.prefix();
         rows.scan(Tables.REPLIES, prefix, KeyCodec.endOf(prefix), row -> {
-            claimants.add(KeyCodec.nameAt(row.key(), prefix.length));
-            return claimants.size() < REPLIERS_MAX;
+            String peer = KeyCodec.nameAt(row.key(), prefix.length);
+            if (isJob ? row.value().getFromWorker() : wasRecipient(peer, trimmed)) {
+                repliers.add(peer);
+            }
+            return ++claims[0] < REPLIERS_MAX;
         });
-        claimants.removeIf(
-                peer -> !Entitlements.isRecipient(rows, conversation, request.sequence(), request.requester(), peer));
-        return claimants;
+        return repliers;
+    }
+
+    /** A past membership is deleted with its messages, and only its row in FORMER_MEMBERS remains. */
+    private boolean wasRecipient(String peer, boolean trimmed) {
+        FormerMemberRecord former = trimmed ? FormerMembers.find(rows, request.conversation(), peer) : null;
+        return Entitlements.isRecipient(rows, request.conversation(), request.sequence(), request.requester(), peer)
+                || (former != null && FormerMembers.membership(former).contains(request.sequence()));
     }
 
     private Optional<ChatView.Reply> replyOf(String replier) {
@@ -73,6 +94,9 @@ final class ReplyReader {
         }
         return Optional.ofNullable(
                         messages.find(Conversations.direct(request.requester(), replier), reply.getSequence()))
-                .map(found -> new ChatView.Reply(found.view(reply.getSequence()), reply.getInboxSequence()));
+                .map(found -> new ChatView.Reply(
+                        found.view(reply.getSequence()),
+                        reply.getInboxSequence(),
+                        Marks.READ.watermark(rows, request.conversation(), replier) >= request.sequence()));
     }
 }

@@ -9,9 +9,13 @@ import io.peerlink.state.v1.ScheduleRecord;
 import io.peerlink.state.v1.ScheduleState;
 import io.peerlink.statemachine.Conversations;
 import io.peerlink.statemachine.OutboxView;
+import io.peerlink.statemachine.OutboxView.ErasureState;
 import io.peerlink.statemachine.StateView;
+import io.peerlink.statemachine.state.Entitlements;
 import io.peerlink.statemachine.state.Floors;
+import io.peerlink.statemachine.state.FormerMembers;
 import io.peerlink.statemachine.state.Hold;
+import io.peerlink.statemachine.state.JobRange;
 import io.peerlink.statemachine.state.Purges;
 import io.peerlink.statemachine.state.ScheduledTask;
 import io.peerlink.statemachine.state.Schedules;
@@ -114,10 +118,39 @@ final class SnapshotOutboxView implements OutboxView {
     }
 
     @Override
+    public Optional<FinalStatus> finalStatus(String sender, String conversation, long sequence) {
+        try (ReadSnapshot rows = store.snapshot()) {
+            return FinalStateReader.read(rows, sender, conversation, sequence);
+        }
+    }
+
+    @Override
     public ReasonPage failureReasons(String peer, String conversation, ByteString after, int reasonsMax) {
         try (ReadSnapshot rows = store.snapshot()) {
             return FailureReasonReader.read(rows, peer, conversation, after, reasonsMax);
         }
+    }
+
+    @Override
+    public LabelPage instanceLabels(String peer, String queue, ByteString after, int labelsMax) {
+        byte[] prefix = KeyCodec.prefix(queue);
+        try (ReadSnapshot rows = store.snapshot()) {
+            PageScan<Label> page = new PageScan<>(rows, after, labelsMax);
+            if (Entitlements.isParticipant(rows, queue, peer) || FormerMembers.find(rows, queue, peer) != null) {
+                page.scan(
+                        Tables.JOBS, prefix, prefix, row -> labels(peer, new JobRange(row.lastNumber(), row.value())));
+            }
+            return new LabelPage(page.items(), page.next());
+        }
+    }
+
+    private static List<Label> labels(String peer, JobRange jobs) {
+        return jobs.attempts()
+                .filter(attempt -> attempt.getWorker().equals(peer)
+                        && !attempt.getInstance().isEmpty())
+                .map(attempt -> new Label(jobs.first(), jobs.last(), attempt.getInstance()))
+                .distinct()
+                .toList();
     }
 
     @Override

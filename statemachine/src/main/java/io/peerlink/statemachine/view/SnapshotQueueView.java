@@ -154,7 +154,8 @@ final class SnapshotQueueView implements QueueView {
                 view.bodies(),
                 view.metadata(),
                 view.retracted(),
-                view.editedAtMs());
+                view.editedAtMs(),
+                view.withheld());
     }
 
     @Override

@@ -20,7 +20,9 @@ import io.peerlink.statemachine.StateView.InvitationView;
 import io.peerlink.statemachine.StateView.InviteView;
 import io.peerlink.statemachine.StateView.MemberView;
 import io.peerlink.statemachine.StateView.MessageStatus;
+import io.peerlink.statemachine.StateView.PeerFilter;
 import io.peerlink.statemachine.StateView.PeerKeysView;
+import io.peerlink.statemachine.StateView.PeerPage;
 import io.peerlink.statemachine.StateView.PendingPage;
 import io.peerlink.statemachine.StateView.TokenView;
 import io.peerlink.statemachine.TimelineView;
@@ -110,25 +112,24 @@ public final class SnapshotStateView implements StateView {
 
     @Override
     public InboxPage readInbox(String peer, long afterSequence, InboxFilter filter, int deliveriesMax, long bytesMax) {
-        return readInbox(peer, new InboxReader.Start(afterSequence, true), filter, deliveriesMax, bytesMax);
+        return readInbox(peer, new InboxReader.Start(afterSequence, filter, true), deliveriesMax, bytesMax);
     }
 
     @Override
     public InboxPage continueInbox(
             String peer, long afterSequence, InboxFilter filter, int deliveriesMax, long bytesMax) {
-        return readInbox(peer, new InboxReader.Start(afterSequence, false), filter, deliveriesMax, bytesMax);
+        return readInbox(peer, new InboxReader.Start(afterSequence, filter, false), deliveriesMax, bytesMax);
     }
 
     @Override
     public Optional<InboxPage> continueInboxFromMemory(
             String peer, long afterSequence, InboxFilter filter, int deliveriesMax, long bytesMax) {
-        InboxReader.Start start = new InboxReader.Start(afterSequence, false);
-        return recentWithInbox(peer, start).map(rows -> inbox(rows, peer).read(start, filter, deliveriesMax, bytesMax));
+        InboxReader.Start start = new InboxReader.Start(afterSequence, filter, false);
+        return recentWithInbox(peer, start).map(rows -> inbox(rows, peer).read(start, deliveriesMax, bytesMax));
     }
 
-    private InboxPage readInbox(
-            String peer, InboxReader.Start start, InboxFilter filter, int deliveriesMax, long bytesMax) {
-        Function<Rows, InboxPage> page = rows -> inbox(rows, peer).read(start, filter, deliveriesMax, bytesMax);
+    private InboxPage readInbox(String peer, InboxReader.Start start, int deliveriesMax, long bytesMax) {
+        Function<Rows, InboxPage> page = rows -> inbox(rows, peer).read(start, deliveriesMax, bytesMax);
         return recentWithInbox(peer, start).map(page).orElseGet(() -> query(page::apply));
     }
 

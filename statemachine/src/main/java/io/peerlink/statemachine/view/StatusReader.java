@@ -74,6 +74,9 @@ final class StatusReader {
                     : Entitlements.recipients(rows, conversation, sequence, sender, after, BATCH_SIZE);
             for (String peer : batch) {
                 RecipientView recipient = recipient(rows, conversation, sequence, peer, sentAtMs);
+                if (recipient.failure().isPresent() && viewer != null && !viewer.equals(sender)) {
+                    recipient = withVisibleReason(recipient, viewer);
+                }
                 if (!lackingOnly || recipient.state() == RecipientState.SENT) {
                     recipients.add(recipient);
                 }
@@ -89,6 +92,18 @@ final class StatusReader {
                 recipients.size() > recipientsMax,
                 Optional.empty(),
                 found.isRetracted(sequence)));
+    }
+
+    /** The sender always gets the reason, also after it has left. Another former member gets only the earlier reasons. */
+    private RecipientView withVisibleReason(RecipientView failed, String viewer) {
+        return Departure.of(rows, conversation, viewer).hides(failed.peer(), failed.atMs())
+                ? new RecipientView(
+                        failed.peer(),
+                        failed.state(),
+                        failed.atMs(),
+                        failed.deliveredAtMs(),
+                        failed.failure().map(failure -> new StateView.FailureView("", failure.attempts())))
+                : failed;
     }
 
     private MessageStatus job(MessageReader.Found found, boolean lackingOnly, String afterPeer) {

@@ -52,12 +52,12 @@ record StoredChatCheck(LocalRouter router, JsonObject kept, boolean restored) {
         assertThat(reacted(2, THUMB)).containsExactly("cat");
         assertThat(reacted(2, HEART)).containsExactly("ann");
         assertThat(reacted(3, THUMB)).isEqualTo(restored ? List.of() : List.of("ben", "cat"));
-        assertThat(peer("ann").get(MESSAGES + "/1").column("reactions", "key"))
+        assertThat(peer("ann").get(MESSAGES + "/1").column("reactions", "key", "count"))
                 .as("the spelling that was stored first")
-                .contains(THUMB);
-        assertThat(peer("ann").get(MESSAGES + "/2").column("reactions", "key"))
-                .as("the spellings that were stored first")
-                .contains(THUMB + SELECTOR, HEART + SELECTOR);
+                .containsExactly(THUMB + " 2");
+        assertThat(peer("ann").get(MESSAGES + "/2").column("reactions", "key", "count"))
+                .as("one member's two spellings count once")
+                .containsExactlyInAnyOrder(THUMB + SELECTOR + " 1", HEART + SELECTOR + " 1");
     }
 
     /** Returns the members that see a reaction with either spelling of the emoji as their own. */

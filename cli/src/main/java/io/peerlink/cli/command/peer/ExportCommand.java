@@ -31,7 +31,7 @@ import picocli.CommandLine.Spec;
         header = "Write your profile, memberships, schedules and history as JSON lines.",
         description = {
             "Each line has a type: profile, membership, blocked, invitation, token, webhook, scheduled, message,",
-            "muted, reacted, schedule_failed or failure_reason. A conversation's messages are written newest first.",
+            "muted, reacted, schedule_failed, failure_reason or instance_label. Messages are written newest first.",
             "The history covers your direct conversations, your current groups, and what you sent to queues and to",
             "groups that you have left. Sealed messages are decrypted if this machine has the key.%n",
             "  peerlink --id alice export > alice.jsonl"
@@ -69,7 +69,7 @@ public final class ExportCommand implements Callable<Integer> {
         task.await(client.invitations()).forEach(out::invitation);
         task.await(client.tokens().list()).forEach(out::token);
         unless(ErrorCode.UNKNOWN_WEBHOOK, task, client.webhook().status()).ifPresent(out::webhook);
-        forEach(task, cursor -> client.schedules().list("", cursor, PAGE_SIZE), out::scheduled);
+        forEach(task, cursor -> client.ownData().scheduled(cursor, PAGE_SIZE), out::scheduled);
         // A conversation that becomes active moves to the first page, so the list is read before the slow histories.
         Set<String> conversations = new LinkedHashSet<>();
         Consumer<Conversation> listed = chat -> {
@@ -99,6 +99,7 @@ public final class ExportCommand implements Callable<Integer> {
             for (String conversation : conversations) {
                 forEach(task, cursor -> client.ownData().failureReasons(conversation, cursor, PAGE_SIZE), out::reason);
             }
+            addInstanceLabels(task, others, out);
         }
     }
 
@@ -108,12 +109,31 @@ public final class ExportCommand implements Callable<Integer> {
             forEach(task, cursor -> task.client().ownData().formerGroups(cursor, PAGE_SIZE), groups::add);
             return true;
         } catch (PeerLinkException e) {
-            if (e.code() != ErrorCode.UPGRADE_PENDING && e.code() != ErrorCode.PROTOCOL_VIOLATION) {
-                throw e;
-            }
+            requireOldRouters(e);
             System.err.println(
                     "warning: the export lacks former groups, failed schedules and failure reasons until all routers run version 0.4.0");
             return false;
+        }
+    }
+
+    private static void addInstanceLabels(PeerTask task, Set<String> queues, ExportLines out)
+            throws InterruptedException {
+        try {
+            for (String queue : queues) {
+                forEach(
+                        task,
+                        cursor -> task.client().ownData().instanceLabels(queue, cursor, PAGE_SIZE),
+                        out::instanceLabel);
+            }
+        } catch (PeerLinkException e) {
+            requireOldRouters(e);
+            System.err.println("warning: the export lacks instance labels until all routers run version 0.5.0");
+        }
+    }
+
+    private static void requireOldRouters(PeerLinkException failure) {
+        if (failure.code() != ErrorCode.UPGRADE_PENDING && failure.code() != ErrorCode.PROTOCOL_VIOLATION) {
+            throw failure;
         }
     }
 

@@ -187,6 +187,7 @@ public final class LocalApi implements ClientApi, BackupApi {
         query(Operations.GET_PEER_KEYS, PeerQueries::getPeerKeys);
         query(Operations.LIST_FORMER_GROUPS, ExportQueries::listFormerGroups);
         query(Operations.LIST_FAILURE_REASONS, ExportQueries::listFailureReasons);
+        query(Operations.LIST_INSTANCE_LABELS, ExportQueries::listInstanceLabels);
 
         peer(
                 Operations.ROTATE_KEY,
@@ -243,6 +244,7 @@ public final class LocalApi implements ClientApi, BackupApi {
                                 .thenCompose(typed -> changes.edit(caller, typed))
                         : changes.edit(caller, request));
         command(Operations.SET_REACTION, (caller, request, call) -> changes.react(caller, request));
+        command(Operations.CLEAR_REACTION, (caller, request, call) -> changes.clearReaction(caller, request));
         command(Operations.SET_MUTE, (caller, request, call) -> changes.mute(caller, request));
         query(Operations.LIST_CONVERSATIONS, chat::listConversations);
         query(Operations.GET_PRESENCE, chat::getPresence);

@@ -8,6 +8,7 @@ import static io.peerlink.statemachine.Formats.BASELINE;
 import static io.peerlink.statemachine.Formats.QUEUES_AND_CHAT;
 import static io.peerlink.statemachine.Formats.TOKENS_AND_HEADERS;
 import static io.peerlink.statemachine.Formats.VERSION_0_4;
+import static io.peerlink.statemachine.Formats.VERSION_0_5;
 
 import com.google.protobuf.Message;
 import io.grpc.MethodDescriptor;
@@ -28,6 +29,8 @@ import io.peerlink.protocol.v1.CancelPeerScheduleRequest;
 import io.peerlink.protocol.v1.ChangeMembersRequest;
 import io.peerlink.protocol.v1.ChangeMembersResponse;
 import io.peerlink.protocol.v1.ChatGrpc;
+import io.peerlink.protocol.v1.ClearReactionRequest;
+import io.peerlink.protocol.v1.ClearReactionResponse;
 import io.peerlink.protocol.v1.ClusterGrpc;
 import io.peerlink.protocol.v1.CreateCheckpointRequest;
 import io.peerlink.protocol.v1.CreateCheckpointResponse;
@@ -97,6 +100,8 @@ import io.peerlink.protocol.v1.ListFailureReasonsRequest;
 import io.peerlink.protocol.v1.ListFailureReasonsResponse;
 import io.peerlink.protocol.v1.ListGroupsRequest;
 import io.peerlink.protocol.v1.ListGroupsResponse;
+import io.peerlink.protocol.v1.ListInstanceLabelsRequest;
+import io.peerlink.protocol.v1.ListInstanceLabelsResponse;
 import io.peerlink.protocol.v1.ListInvitationsRequest;
 import io.peerlink.protocol.v1.ListInvitationsResponse;
 import io.peerlink.protocol.v1.ListInvitesRequest;
@@ -233,6 +238,8 @@ public final class Operations {
             change(ChatGrpc.getEditMessageMethod(), Access.SEND, VERSION_0_4);
     public static final Operation<SetReactionRequest, SetReactionResponse> SET_REACTION =
             change(ChatGrpc.getSetReactionMethod(), Access.SEND, VERSION_0_4);
+    public static final Operation<ClearReactionRequest, ClearReactionResponse> CLEAR_REACTION =
+            change(ChatGrpc.getClearReactionMethod(), Access.MANAGE, VERSION_0_5);
     public static final Operation<ListOwnReactionsRequest, ListOwnReactionsResponse> LIST_OWN_REACTIONS =
             read(ChatGrpc.getListOwnReactionsMethod(), Access.RECEIVE, VERSION_0_4);
     public static final Operation<SetMuteRequest, SetMuteResponse> SET_MUTE =
@@ -257,7 +264,7 @@ public final class Operations {
     public static final Operation<ListMembersRequest, ListMembersResponse> LIST_MEMBERS =
             read(QueriesGrpc.getListMembersMethod(), Access.ANY_PEER, BASELINE);
     public static final Operation<ListInvitationsRequest, ListInvitationsResponse> LIST_INVITATIONS =
-            read(QueriesGrpc.getListInvitationsMethod(), Access.MANAGE, BASELINE);
+            read(QueriesGrpc.getListInvitationsMethod(), Access.SELF, BASELINE);
     public static final Operation<ListBlockedRequest, ListBlockedResponse> LIST_BLOCKED =
             read(QueriesGrpc.getListBlockedMethod(), Access.SELF, BASELINE);
     public static final Operation<GetPeerKeysRequest, GetPeerKeysResponse> GET_PEER_KEYS =
@@ -266,6 +273,8 @@ public final class Operations {
             read(QueriesGrpc.getListFormerGroupsMethod(), Access.RECEIVE, VERSION_0_4);
     public static final Operation<ListFailureReasonsRequest, ListFailureReasonsResponse> LIST_FAILURE_REASONS =
             read(QueriesGrpc.getListFailureReasonsMethod(), Access.RECEIVE, VERSION_0_4);
+    public static final Operation<ListInstanceLabelsRequest, ListInstanceLabelsResponse> LIST_INSTANCE_LABELS =
+            read(QueriesGrpc.getListInstanceLabelsMethod(), Access.RECEIVE, VERSION_0_5);
 
     public static final Operation<RotateKeyRequest, RotateKeyResponse> ROTATE_KEY =
             change(AccountsGrpc.getRotateKeyMethod(), Access.ANY_PEER, BASELINE);

@@ -1,5 +1,7 @@
 package io.peerlink.server.edge.chat;
 
+import io.peerlink.protocol.v1.ClearReactionRequest;
+import io.peerlink.protocol.v1.ClearReactionResponse;
 import io.peerlink.protocol.v1.EditMessageRequest;
 import io.peerlink.protocol.v1.EditMessageResponse;
 import io.peerlink.protocol.v1.SetMuteRequest;
@@ -36,6 +38,21 @@ public final class ChatChanges {
         return admit(caller, Outcome.MessageChanged.class)
                 .submit(writes.batcher(), caller.peer(), mapper.react(caller, request))
                 .thenApply(changed -> SetReactionResponse.getDefaultInstance());
+    }
+
+    public CompletableFuture<ClearReactionResponse> clearReaction(Principal caller, ClearReactionRequest request) {
+        writes.admission().admit(caller.peer(), 0, 1);
+        return clearReaction(caller, request, "");
+    }
+
+    /** Repeats the command until no peer is left, because each visits a bounded number. */
+    private CompletableFuture<ClearReactionResponse> clearReaction(
+            Principal caller, ClearReactionRequest request, String afterPeer) {
+        return CommandFuture.repeatable(Outcome.ReactionCleared.class, writes.mapper())
+                .submit(writes.batcher(), caller.peer(), mapper.clearReaction(caller, request, afterPeer))
+                .thenCompose(cleared -> cleared.continueAfter().isEmpty()
+                        ? CompletableFuture.completedFuture(ClearReactionResponse.getDefaultInstance())
+                        : clearReaction(caller, request, cleared.continueAfter()));
     }
 
     public CompletableFuture<SetMuteResponse> mute(Principal caller, SetMuteRequest request) {

@@ -26,6 +26,7 @@ final class InboxPageReader {
     private final StateView view;
     private final String peer;
     private final ReceiveResponse.Builder response = ReceiveResponse.newBuilder();
+    private final boolean resumes;
     private InboxCursor cursor;
     private long split;
     private long repeatedBytes;
@@ -38,13 +39,15 @@ final class InboxPageReader {
         if (after.isPresent() && !after.get().isIn(peer, view)) {
             throw InboxCursor.clusterChanged();
         }
-        this.cursor = after.orElseGet(() -> InboxCursor.start(peer, receiptsOnly, view.epoch())
-                .at(view.inboxState(peer).map(StateView.InboxState::cursor).orElse(0L), 0));
+        this.resumes = after.isPresent();
+        this.cursor = after.orElseGet(() -> InboxCursor.start(peer, receiptsOnly, view.epoch()));
     }
 
     ReceiveResponse read(int entriesMax, boolean reportNotices) {
         InboxFilter filter = cursor.receiptsOnly() ? InboxFilter.RECEIPTS : InboxFilter.ALL;
-        InboxPage page = view.continueInbox(peer, cursor.sequence(), filter, entriesMax, BODY_BYTES_MAX);
+        InboxPage page = resumes
+                ? view.continueInbox(peer, cursor.sequence(), filter, entriesMax, BODY_BYTES_MAX)
+                : view.readInbox(peer, 0, filter, entriesMax, BODY_BYTES_MAX);
         more = page.more();
         for (InboxEntry entry : (reportNotices ? page : page.withoutNotices()).entries()) {
             add(entry);
@@ -94,6 +97,10 @@ final class InboxPageReader {
     }
 
     private void addReceipt(long inboxSequence, Receipt range) {
+        if (cursor.sequence() == 0) {
+            // The first page starts at the acknowledged position, which only the snapshot knows.
+            cursor = cursor.at(inboxSequence - 1, 0);
+        }
         List<Receipt> receipts = perMessage(range);
         for (int i = 0; i < receipts.size(); i++) {
             // A client that stops in the middle of the entry must read all of it again.

@@ -8,9 +8,13 @@ import io.peerlink.server.edge.protocol.FailureMapper;
 import io.peerlink.server.edge.protocol.FrameMapper;
 import io.peerlink.server.edge.protocol.RouterException;
 import io.peerlink.server.edge.query.PeerQueries;
+import io.peerlink.statemachine.ChatView;
 import io.peerlink.statemachine.Conversations;
+import io.peerlink.statemachine.OutboxView;
 import io.peerlink.statemachine.QueueView;
 import io.peerlink.statemachine.StateView;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** The source of an {@code AwaitReply} call: the reply to one message, and that message's state. */
 final class ReplySource implements LongPoll.Source<AwaitReplyResponse> {
@@ -19,6 +23,9 @@ final class ReplySource implements LongPoll.Source<AwaitReplyResponse> {
     private final String peer;
     private final String conversation;
     private final long sequence;
+
+    /** The state at the last read that found the request, which can be trimmed during the wait. */
+    private volatile @Nullable AwaitReplyResponse lastState;
 
     ReplySource(String peer, String conversation, long sequence) {
         this.peer = peer;
@@ -40,21 +47,31 @@ final class ReplySource implements LongPoll.Source<AwaitReplyResponse> {
     @Override
     public AwaitReplyResponse read(StateView view) {
 
-        StateView.MessageStatus status = view.status(peer, conversation, sequence, false, "", RECIPIENTS_MAX)
-                .or(() -> PeerQueries.statusAfterErasure(view, peer, conversation, sequence))
-                .filter(found -> found.sender().equals(peer))
-                .orElseThrow(() -> new RouterException(
-                        ErrorCode.UNKNOWN_MESSAGE,
-                        "you sent no message with this id",
-                        "use the id that the send returned"));
+        Optional<ChatView.Reply> reply = view.chat().reply(peer, conversation, sequence);
         AwaitReplyResponse.Builder response = AwaitReplyResponse.newBuilder();
-        describe(status, response);
-        view.chat()
-                .reply(peer, conversation, sequence)
-                .ifPresent(reply -> response.setReply(FrameMapper.messages(reply.message()))
-                        .setCursor(InboxCursor.start(peer, false, view.epoch())
-                                .at(reply.inboxSequence(), reply.message().sentAtMs())
-                                .toString()));
+        Optional<StateView.MessageStatus> status = view.status(peer, conversation, sequence, false, "", RECIPIENTS_MAX)
+                .or(() ->
+                        view.outbox().finalStatus(peer, conversation, sequence).map(OutboxView.FinalStatus::status))
+                .or(() -> PeerQueries.statusAfterErasure(view, peer, conversation, sequence))
+                .filter(found -> found.sender().equals(peer));
+        if (status.isPresent()) {
+            describe(status.get(), response);
+            lastState = response.build();
+        } else if (reply.isPresent()) {
+            // The request was trimmed, and its reply shows that it arrived.
+            response.setState(reply.get().requestRead() ? ReceiptKind.READ : ReceiptKind.DELIVERED)
+                    .setPeer(reply.get().message().sender());
+        } else {
+            response.mergeFrom(Optional.ofNullable(lastState)
+                    .orElseThrow(() -> new RouterException(
+                            ErrorCode.UNKNOWN_MESSAGE,
+                            "you sent no message with this id",
+                            "use the id that the send returned")));
+        }
+        reply.ifPresent(found -> response.setReply(FrameMapper.messages(found.message()))
+                .setCursor(InboxCursor.start(peer, false, view.epoch())
+                        .at(found.inboxSequence(), found.message().sentAtMs())
+                        .toString()));
         return response.build();
     }
 

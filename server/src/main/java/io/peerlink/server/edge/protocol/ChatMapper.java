@@ -1,7 +1,9 @@
 package io.peerlink.server.edge.protocol;
 
+import com.google.protobuf.ByteString;
 import io.peerlink.log.v1.ChatCommand;
 import io.peerlink.log.v1.Command;
+import io.peerlink.protocol.v1.ClearReactionRequest;
 import io.peerlink.protocol.v1.EditMessageRequest;
 import io.peerlink.protocol.v1.Error;
 import io.peerlink.protocol.v1.ErrorCode;
@@ -67,22 +69,50 @@ public final class ChatMapper {
                 .setEdit(ChatCommand.Edit.newBuilder()
                         .setBody(request.getBody())
                         .setContentType(request.getContentType())
-                        .setWindowMs(limits.editWindow().toMillis())));
+                        .setWindowMs(limits.editWindow().toMillis())
+                        .setInboxBytesMax(limits.inboxBytes())));
     }
 
     public Command react(Principal caller, SetReactionRequest request) {
         require(request.getRemove() || !storageLow.getAsBoolean(), Rejection.STORAGE_LOW);
-        if (request.getKeyBytes().size() > KEY_BYTES_MAX
-                || !KEY.matcher(request.getKey()).matches()) {
-            throw new RouterException(
-                    ErrorCode.BAD_REQUEST,
-                    "the key of a reaction must be 1 to 64 bytes of UTF-8 without spaces or control characters, and not . or ..",
-                    "use an emoji or a short word");
-        }
+        String key = request.getKey();
         return build(command(caller, request.getConversation())
                 .setSequence(request.getSequence())
-                .setReact(
-                        ChatCommand.React.newBuilder().setKey(request.getKey()).setRemove(request.getRemove())));
+                .setReact(ChatCommand.React.newBuilder()
+                        .setKey(key)
+                        .setNormalizedKey(normalizedKey(key, !request.getRemove()))
+                        .setRemove(request.getRemove())));
+    }
+
+    /** @param afterPeer from the outcome of the previous command; empty for the first */
+    public Command clearReaction(Principal caller, ClearReactionRequest request, String afterPeer) {
+        return build(command(caller, request.getConversation())
+                .setSequence(request.getSequence())
+                .setClearReaction(ChatCommand.ClearReaction.newBuilder()
+                        .setKey(request.getKey())
+                        .setNormalizedKey(normalizedKey(request.getKey(), false))
+                        .setAfterPeer(afterPeer)));
+    }
+
+    /**
+     * Validates a reaction's key, and returns its normal form if that differs.
+     *
+     * @param adding false for a removal, which accepts the invisible keys that release 0.4.0 stored
+     */
+    private static String normalizedKey(String key, boolean adding) {
+        if (!isKey(key) || (adding && !(KeyText.isVisible(key) && isKey(KeyText.normalize(key))))) {
+            throw new RouterException(
+                    ErrorCode.BAD_REQUEST,
+                    "the key of a reaction must be 1 to 64 bytes of visible text without spaces, control characters or hidden characters, and not . or ..",
+                    "use an emoji or a short word");
+        }
+        String normalized = KeyText.normalize(key);
+        return normalized.equals(key) ? "" : normalized;
+    }
+
+    private static boolean isKey(String text) {
+        return ByteString.copyFromUtf8(text).size() <= KEY_BYTES_MAX
+                && KEY.matcher(text).matches();
     }
 
     public Command mute(Principal caller, SetMuteRequest request) {

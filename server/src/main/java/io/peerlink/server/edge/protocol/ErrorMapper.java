@@ -34,7 +34,7 @@ public final class ErrorMapper {
             case SCHEDULE_BYTES_FULL -> ErrorCode.TOO_MANY_SCHEDULES;
             case NOT_THE_SENDER, NOT_A_BACK_END, SCHEDULE_REVOKED, SCHEDULE_CANCELLED -> ErrorCode.NOT_PERMITTED;
             case ERASED -> ErrorCode.WRONG_KEY;
-            case EDIT_BY_OTHER, CONFINED -> ErrorCode.NOT_PERMITTED;
+            case EDIT_BY_OTHER, CONFINED, INVITATION_NEEDED -> ErrorCode.NOT_PERMITTED;
             case EDIT_OF_SEALED, EDIT_TOO_LATE -> ErrorCode.NOT_EDITABLE;
             case EDIT_TOO_LARGE -> ErrorCode.BODY_TOO_LARGE;
             case ORDER_WITHOUT_QUEUE -> ErrorCode.NOT_A_QUEUE;
@@ -162,7 +162,9 @@ public final class ErrorMapper {
             case TOO_MANY_REACTIONS -> "the message has too many different reactions (limit 20)";
             case CONFINED -> "the users of your issuer can send direct messages only to its back end (direct-messages)";
             case BAD_RETENTION -> "the retention must be at least 1 s, and at most retention.max";
-            case BAD_ORDER_KEY -> "the order key must have at most 128 bytes, without control characters";
+            case BAD_ORDER_KEY ->
+                "the order key must be at most 128 bytes of visible text, without control characters, hidden characters or U+FFFD";
+            case INVITATION_NEEDED -> "without the scope manage, a token can join only by invitation";
             case ORDER_WITHOUT_QUEUE -> "only a job can have an order key, and no queue has this name";
             case BAD_TITLE -> "the title must have at most 100 characters, without control characters";
             case UNKNOWN_MESSAGE -> "you have no message with this id";
@@ -249,7 +251,10 @@ public final class ErrorMapper {
             case CONFINED -> "write to the back end, or in a group";
             case BAD_RETENTION -> "choose a time in that range, or ask an operator to raise retention.max";
             case ORDER_WITHOUT_QUEUE -> "create the queue, or omit the key; other messages are always in order";
-            case BAD_TITLE, BAD_ORDER_KEY -> "shorten it, and remove line breaks and tabs";
+            case BAD_TITLE -> "shorten it, and remove line breaks and tabs";
+            case BAD_ORDER_KEY -> "use the id of the entity, or a hash of the text";
+            case INVITATION_NEEDED ->
+                "ask an admin of the group for an invitation, or use a token with the scope manage";
             case NOT_THE_SENDER -> "ask the sender or an admin";
             case NOT_A_BACK_END -> "ask an operator to run: peerlink admin grant NAME --issuer ISSUER";
             case UNKNOWN_WEBHOOK -> "set one with: peerlink webhook set URL";

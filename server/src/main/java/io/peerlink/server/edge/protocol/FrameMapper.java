@@ -153,7 +153,7 @@ public final class FrameMapper {
         CommandWriter writer = writer(session, frame);
         for (var request : frame.getRequestsList()) {
             if (session.has(Permissions.scopeOf(request))) {
-                requestMapper.write(request, writer, overdrawn);
+                requestMapper.write(session, request, writer, overdrawn);
             } else {
                 requestMapper.refuse(request, writer, Rejection.NOT_PERMITTED);
             }
@@ -200,7 +200,8 @@ public final class FrameMapper {
         var request = submit.getRequest();
         CommandWriter writer = new CommandWriter(
                 SessionRequests.newBuilder().setPeer(caller.peer()).build());
-        requestMapper.write(MetadataMapper.withTrace(request, submit.getTraceHeadersList()), writer, Optional.empty());
+        requestMapper.write(
+                caller, MetadataMapper.withTrace(request, submit.getTraceHeadersList()), writer, Optional.empty());
         PeerRequest.Builder command = PeerRequest.newBuilder()
                 .setCaller(caller(caller))
                 .setRequest(writer.finish().get(0).getSessionRequests().getRequests(0));
@@ -365,6 +366,7 @@ public final class FrameMapper {
                 .addAllBodies(view.bodies())
                 .setRetracted(view.retracted())
                 .setEditedAtMs(view.editedAtMs())
+                .setWithheld(view.withheld())
                 .build();
     }
 

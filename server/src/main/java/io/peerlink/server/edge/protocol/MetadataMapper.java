@@ -40,7 +40,7 @@ public final class MetadataMapper {
             return Optional.empty();
         }
         if (send.getOrderKeyBytes().size() > ORDER_KEY_BYTES_MAX
-                || send.getOrderKey().chars().anyMatch(Character::isISOControl)) {
+                || (!send.getOrderKey().isEmpty() && !KeyText.isVisible(send.getOrderKey()))) {
             return Optional.of(Rejection.BAD_ORDER_KEY);
         }
         if (send.getHeadersCount() > HEADERS_MAX) {
@@ -98,13 +98,20 @@ public final class MetadataMapper {
 
     /** Hashes the order key for the indexes, so that a retraction removes the only copy of its text. */
     static String orderHash(Send send) {
-        return send.getOrderKey().isEmpty()
-                ? ""
-                : Base64.getEncoder()
-                        .withoutPadding()
-                        .encodeToString(Signatures.sha256(send.getOrderKeyBytes())
-                                .substring(0, ORDER_HASH_BYTES)
-                                .toByteArray());
+        return send.getOrderKey().isEmpty() ? "" : hash(send.getOrderKeyBytes());
+    }
+
+    /** Like {@link #orderHash}, for the key's canonical form. Empty if the key is already canonical. */
+    static String canonicalOrderHash(Send send) {
+        String canonical = KeyText.canonical(send.getOrderKey());
+        return canonical.equals(send.getOrderKey()) ? "" : hash(ByteString.copyFromUtf8(canonical));
+    }
+
+    private static String hash(ByteString key) {
+        return Base64.getEncoder()
+                .withoutPadding()
+                .encodeToString(
+                        Signatures.sha256(key).substring(0, ORDER_HASH_BYTES).toByteArray());
     }
 
     /** Returns the order key in stored metadata, or an empty string. */

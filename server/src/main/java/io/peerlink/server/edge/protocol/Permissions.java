@@ -33,8 +33,13 @@ public final class Permissions {
             // An empty request is rejected in any case.
             case SEND, KIND_NOT_SET -> Scope.SEND;
             case MARK_READ, EXPIRE_DELIVERIES, REJECT_DELIVERY -> Scope.RECEIVE;
-            case LEAVE_GROUP, SET_BLOCKED, SET_PROFILE, HIDE_PRESENCE -> Scope.SELF;
-            case CREATE_GROUP, JOIN_GROUP, CHANGE_GROUP, PUBLISH_KEYS, CREATE_QUEUE -> Scope.MANAGE;
+            case JOIN_GROUP, LEAVE_GROUP, SET_BLOCKED, SET_PROFILE, HIDE_PRESENCE -> Scope.SELF;
+            case CREATE_GROUP, CHANGE_GROUP, PUBLISH_KEYS, CREATE_QUEUE -> Scope.MANAGE;
         };
+    }
+
+    /** Returns true for a join that the caller's scopes permit only if it accepts an invitation. */
+    static boolean needsInvitation(Principal caller, Request request) {
+        return request.hasJoinGroup() && !caller.has(Scope.MANAGE) && caller.has(Scope.SELF);
     }
 }

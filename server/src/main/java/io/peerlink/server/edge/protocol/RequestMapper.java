@@ -16,6 +16,7 @@ import io.peerlink.log.v1.SetBlocked;
 import io.peerlink.protocol.v1.ErrorCode;
 import io.peerlink.protocol.v1.Send;
 import io.peerlink.server.config.ServerConfig.Limits;
+import io.peerlink.server.edge.auth.Principal;
 import io.peerlink.statemachine.Conversations;
 import io.peerlink.statemachine.Formats;
 import io.peerlink.statemachine.Rejection;
@@ -65,7 +66,11 @@ public final class RequestMapper {
      *
      * @param throttled the rejection for its messages, if the peer exceeded a rate limit
      */
-    void write(io.peerlink.protocol.v1.Request request, CommandWriter to, Optional<Rejection> throttled) {
+    void write(
+            Principal caller,
+            io.peerlink.protocol.v1.Request request,
+            CommandWriter to,
+            Optional<Rejection> throttled) {
         Optional<Rejection> fault = chat.settingsFault(request);
         if (fault.isPresent()) {
             refuse(request, to, fault.get());
@@ -99,7 +104,8 @@ public final class RequestMapper {
                                 .setJoinGroup(JoinGroup.newBuilder()
                                         .setGroup(group)
                                         .setMembershipsMax(limits.groupsPerPeer())
-                                        .setMembersMax(limits.membersPerGroup())));
+                                        .setMembersMax(limits.membersPerGroup())
+                                        .setNeedsInvitation(Permissions.needsInvitation(caller, request))));
             case LEAVE_GROUP ->
                 named(
                         request,
@@ -148,8 +154,11 @@ public final class RequestMapper {
         }
     }
 
-    /** The lowest log format that can carry a request. */
-    public static int formatOf(io.peerlink.protocol.v1.Request request) {
+    /** The lowest log format that can carry this caller's request. */
+    public static int formatOf(Principal caller, io.peerlink.protocol.v1.Request request) {
+        if (Permissions.needsInvitation(caller, request)) {
+            return Formats.VERSION_0_5;
+        }
         if (RecentFields.areUsedBy(request)) {
             return Formats.VERSION_0_4;
         }
@@ -199,6 +208,7 @@ public final class RequestMapper {
                 .setInboxBytesMax(limits.inboxBytes())
                 .setNoReceipts(send.getNoReceipts())
                 .setOrderKey(MetadataMapper.orderHash(send))
+                .setCanonicalOrderKey(fault.isEmpty() ? MetadataMapper.canonicalOrderHash(send) : "")
                 .addAllConfinedIssuers(chat.confinedIssuers())
                 .setMetadata(fault.isEmpty() ? MetadataMapper.encode(send) : ByteString.EMPTY);
         if (send.hasSchedule()) {

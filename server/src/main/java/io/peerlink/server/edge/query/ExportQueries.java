@@ -4,9 +4,12 @@ import io.peerlink.protocol.v1.ListFailureReasonsRequest;
 import io.peerlink.protocol.v1.ListFailureReasonsResponse;
 import io.peerlink.protocol.v1.ListGroupsRequest;
 import io.peerlink.protocol.v1.ListGroupsResponse;
+import io.peerlink.protocol.v1.ListInstanceLabelsRequest;
+import io.peerlink.protocol.v1.ListInstanceLabelsResponse;
 import io.peerlink.protocol.v1.ListOwnReactionsRequest;
 import io.peerlink.protocol.v1.ListOwnReactionsResponse;
 import io.peerlink.server.edge.auth.Principal;
+import io.peerlink.server.edge.protocol.Names;
 import io.peerlink.statemachine.OutboxView;
 import io.peerlink.statemachine.StateView;
 import io.peerlink.statemachine.TimelineView;
@@ -44,6 +47,25 @@ public final class ExportQueries {
                     .setAuthor(reason.author())
                     .setText(reason.text());
         }
+        return response.build();
+    }
+
+    public static ListInstanceLabelsResponse listInstanceLabels(
+            Principal caller, StateView view, ListInstanceLabelsRequest request) {
+        String queue = Names.require(request.getQueue());
+        OutboxView.LabelPage page = view.outbox()
+                .instanceLabels(
+                        caller.peer(),
+                        queue,
+                        PageCursors.decode(request.getAfter()),
+                        Pages.size(request.getPageSize()));
+        ListInstanceLabelsResponse.Builder response =
+                ListInstanceLabelsResponse.newBuilder().setQueue(queue).setCursor(PageCursors.encode(page.next()));
+        page.labels()
+                .forEach(label -> response.addLabelsBuilder()
+                        .setFromSequence(label.firstSequence())
+                        .setUpToSequence(label.lastSequence())
+                        .setInstance(label.instance()));
         return response.build();
     }
 

@@ -75,6 +75,7 @@ public final class PeerQueries {
                                 request.getAfterPeer(),
                                 Pages.size(request.getPageSize()))
                         : Optional.empty())
+                .or(() -> statusAfterTrim(view, caller, conversation, request))
                 .or(() -> request.getReportErased()
                         ? statusAfterErasure(view, caller, conversation, request.getSequence())
                         : Optional.empty())
@@ -93,6 +94,16 @@ public final class PeerQueries {
                         .filter(own ->
                                 own.role() == StateView.GroupRole.ADMIN || own.role() == StateView.GroupRole.OWNER)
                         .isPresent();
+    }
+
+    /** A client that tracks single recipients would take an incomplete list for the whole, so that list needs the opt-in. */
+    private static Optional<MessageStatus> statusAfterTrim(
+            StateView view, String sender, String conversation, GetStatusRequest request) {
+        return view.outbox()
+                .finalStatus(sender, conversation, request.getSequence())
+                .filter(known -> !known.partial() || request.getReportErased())
+                .map(known -> known.status()
+                        .page(request.getLackingOnly(), request.getAfterPeer(), Pages.size(request.getPageSize())));
     }
 
     /** Returns what is known of the sender's message to an erased peer: only the recipient's final state. */

@@ -226,7 +226,7 @@ final class AttachedSession implements DeliverySink {
     }
 
     private boolean isTooNew(Request request) {
-        int needed = RequestMapper.formatOf(request);
+        int needed = RequestMapper.formatOf(principal, request);
         return needed > Formats.BASELINE && needed > context.format().inForce();
     }
 
@@ -246,7 +246,7 @@ final class AttachedSession implements DeliverySink {
                     .addRequests(request)
                     .build();
             if (isTooNew(request)) {
-                Error error = ErrorMapper.upgradePending(RequestMapper.formatOf(request), context.format());
+                Error error = ErrorMapper.upgradePending(RequestMapper.formatOf(principal, request), context.format());
                 Command refusal = mapper.tooNew(principal, single);
                 context.batcher()
                         .submit(

@@ -26,7 +26,7 @@ final class ErrorMapperTest {
                         .replaceFirst("^SCHEDULE_(REVOKED|CANCELLED)$", "NOT_PERMITTED")
                         .replace("SCHEDULE_BYTES_FULL", "TOO_MANY_SCHEDULES")
                         .replaceFirst("^EDIT_(OF_SEALED|TOO_LATE)$", "NOT_EDITABLE")
-                        .replaceFirst("^(EDIT_BY_OTHER|CONFINED)$", "NOT_PERMITTED")
+                        .replaceFirst("^(EDIT_BY_OTHER|CONFINED|INVITATION_NEEDED)$", "NOT_PERMITTED")
                         .replace("EDIT_TOO_LARGE", "BODY_TOO_LARGE")
                         .replaceFirst("^BAD_(TITLE|ORDER_KEY)$", "BAD_REQUEST")
                         .replace("ORDER_WITHOUT_QUEUE", "NOT_A_QUEUE")

@@ -93,7 +93,8 @@ final class UpgradePendingTest extends EdgeFixture {
     void aSendWithoutReceiptsWaitsForFormat12() {
         Request.Builder request = Request.newBuilder();
         request.getSendBuilder().setTo("alice").setNoReceipts(true);
-        assertThat(RequestMapper.formatOf(request.build())).isEqualTo(Formats.TOKENS_AND_HEADERS);
+        assertThat(RequestMapper.formatOf(Principal.ofKey("alice"), request.build()))
+                .isEqualTo(Formats.TOKENS_AND_HEADERS);
         appliedFormat.set(Formats.TOKENS_AND_HEADERS);
 
         session.onFrame(ClientFrame.newBuilder()

@@ -45,6 +45,9 @@ public final class WebhookApplier {
                 WebhookRecord.Builder webhook = set(before, command.getSet()).setSetBy(peer);
                 if (state.entry().reached(Formats.VERSION_0_4)) {
                     webhook.setToken(Tokens.id(command.getCaller().getToken()))
+                            .clearTokenAncestors()
+                            .addAllTokenAncestors(state.tokens()
+                                    .ancestors(peer, command.getCaller().getToken()))
                             .clearRevoked()
                             .setUntilRead(command.getSet().getUntilRead());
                 }

@@ -18,6 +18,11 @@ public final class JoinGroupApplier {
 
     public RequestResult apply(String peer, JoinGroup request) {
         String group = request.getGroup();
+        if (request.getNeedsInvitation()
+                && !state.peers().isInvited(peer, group)
+                && state.groups().member(group, peer) == null) {
+            return new RequestResult.Refused(Rejection.INVITATION_NEEDED);
+        }
         return switch (state.nameKind(group)) {
             case NAME_KIND_UNSPECIFIED, DELETED_GROUP -> new RequestResult.Refused(Rejection.UNKNOWN_NAME);
             case PEER -> new RequestResult.Refused(Rejection.NOT_A_GROUP);

@@ -39,7 +39,15 @@ public final class AdvanceCursorApplier {
         boolean current = state.entry().reached(Formats.VERSION_0_4);
         Rejection refusal =
                 current && command.hasCaller() ? Callers.confirmationRefusal(state, command.getCaller()) : null;
-        return refusal == null ? advance(command, current) : new Outcome.Refused(refusal);
+        Outcome outcome = refusal == null ? advance(command, current) : new Outcome.Refused(refusal);
+        if (command.getReceiptsOnly()
+                && outcome instanceof Outcome.CursorAdvanced
+                && state.entry().reached(Formats.VERSION_0_5)) {
+            // The shared cursor stops at an entry that this reader cannot see, so the reader needs a position of its
+            // own.
+            state.inboxes().of(command.getPeer()).confirmReceipts(command.getInboxSequence());
+        }
+        return outcome;
     }
 
     /** Drops the receipts and notices up to this sequence, or up to the first pending message. */

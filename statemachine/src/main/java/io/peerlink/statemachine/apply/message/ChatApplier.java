@@ -10,14 +10,18 @@ import io.peerlink.statemachine.Formats;
 import io.peerlink.statemachine.Outcome;
 import io.peerlink.statemachine.Rejection;
 import io.peerlink.statemachine.apply.shared.Callers;
+import io.peerlink.statemachine.state.EditCharges;
 import io.peerlink.statemachine.state.EntryState;
 import io.peerlink.statemachine.state.GroupVisibility;
+import io.peerlink.statemachine.state.Marks;
 import io.peerlink.statemachine.state.Mutes;
+import io.peerlink.statemachine.state.OpenInbox;
+import io.peerlink.statemachine.state.ReactionKey;
 import io.peerlink.statemachine.state.Reactions;
 import io.peerlink.statemachine.state.Revisions;
 import io.peerlink.statemachine.state.StoredMessage;
 import io.peerlink.statemachine.state.StoredRun;
-import java.util.List;
+import io.peerlink.statemachine.state.UndeliveredRanges;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -25,6 +29,7 @@ import org.jspecify.annotations.Nullable;
 /** Applies edits, reactions and mutes. None of them creates an inbox entry or changes a recipient's state. */
 public final class ChatApplier {
     private static final String SEALED = "application/peerlink-e2ee";
+    private static final int PEERS_PER_CLEARING = 500;
 
     private final EntryState state;
     private final ChatCommand command;
@@ -51,6 +56,7 @@ public final class ChatApplier {
         }
         return switch (command.getKindCase()) {
             case EDIT, REACT -> changeMessage();
+            case CLEAR_REACTION -> clearReaction(command.getClearReaction());
             case MUTE_UNTIL_MS -> mute(command.getMuteUntilMs());
             case POLLED -> {
                 state.peers().polled(peer);
@@ -92,28 +98,96 @@ public final class ChatApplier {
         if (state.clockMs() - run.sentAtMs() >= edit.getWindowMs()) {
             return new Outcome.Refused(Rejection.EDIT_TOO_LATE);
         }
-        if (!state.messages()
-                .of(conversation)
-                .edit(state.transaction(), message, edit.getBody(), edit.getContentType())) {
-            return new Outcome.Refused(Rejection.EDIT_TOO_LARGE);
+        refusal = replaceBody(message, edit);
+        if (refusal != null) {
+            return new Outcome.Refused(refusal);
         }
         new Revisions(state, conversation).changed(message.sequence(), UnaryOperator.identity());
         return new Outcome.MessageChanged(conversation, state.clockMs());
     }
 
+    /** Replaces the body, and charges its growth to the inbox in which the message is pending. Returns null, or why nothing changed. */
+    private @Nullable Rejection replaceBody(StoredMessage message, ChatCommand.Edit edit) {
+        long growth = (long) edit.getBody().size()
+                - message.run().bodiesFrom(message.offset()).get(0).size();
+        OpenInbox inbox = chargedInbox(message.sequence());
+        InboxAdmission admission = inbox != null && growth > 0 ? InboxAdmission.ofEdit(state, inbox, peer, edit) : null;
+        Rejection full = admission == null ? null : admission.refusal();
+        if (full != null) {
+            return full;
+        }
+        if (!state.messages()
+                .of(conversation)
+                .edit(state.transaction(), message, edit.getBody(), edit.getContentType())) {
+            return Rejection.EDIT_TOO_LARGE;
+        }
+        if (inbox != null) {
+            EditCharges.add(
+                    state.transaction(),
+                    inbox,
+                    conversation,
+                    message,
+                    growth,
+                    admission != null && admission.isCharged());
+        }
+        return null;
+    }
+
+    /** Returns the recipient's inbox if this is a pending direct message. Group messages do not count towards the inbox limits. */
+    private @Nullable OpenInbox chargedInbox(long sequence) {
+        return Conversations.otherSide(conversation, peer)
+                .filter(recipient -> state.entry().reached(Formats.VERSION_0_5)
+                        && Marks.DELIVERED.watermark(state.transaction(), conversation, recipient) < sequence
+                        && UndeliveredRanges.covering(state.transaction(), conversation, recipient, sequence) == null)
+                .map(state.inboxes()::of)
+                .orElse(null);
+    }
+
     private Outcome react(StoredMessage message, ChatCommand.React react) {
         Reactions reactions = new Reactions(state, conversation, message.sequence());
+        ReactionKey key = ReactionKey.of(state.entry(), react.getKey(), react.getNormalizedKey());
         if (react.getRemove()) {
-            reactions.remove(peer, List.of(react.getKey()));
+            reactions.remove(peer, key::matches);
             return withSameBody(message);
         }
         Rejection refusal = refusal(message);
         if (refusal != null) {
             return new Outcome.Refused(refusal);
         }
-        return reactions.add(peer, react.getKey())
-                ? withSameBody(message)
-                : new Outcome.Refused(Rejection.TOO_MANY_REACTIONS);
+        return reactions.add(peer, key) ? withSameBody(message) : new Outcome.Refused(Rejection.TOO_MANY_REACTIONS);
+    }
+
+    /** As with a retraction, an admin can moderate a message from before it joined. */
+    private Outcome clearReaction(ChatCommand.ClearReaction clear) {
+        Rejection refusal = moderationRefusal();
+        if (refusal != null) {
+            return new Outcome.Refused(refusal);
+        }
+        StoredMessage message = state.messages().find(conversation, command.getSequence());
+        if (message == null) {
+            return new Outcome.Refused(Rejection.UNKNOWN_MESSAGE);
+        }
+        Reactions.Step step = new Reactions(state, conversation, message.sequence())
+                .clear(
+                        ReactionKey.of(state.entry(), clear.getKey(), clear.getNormalizedKey()),
+                        clear.getAfterPeer(),
+                        PEERS_PER_CLEARING);
+        state.chargeScan(message.cost() + step.rows());
+        return new Outcome.ReactionCleared(step.continueAfter());
+    }
+
+    private @Nullable Rejection moderationRefusal() {
+        if (!state.entry().reached(Formats.VERSION_0_5)) {
+            return Rejection.BAD_REQUEST;
+        }
+        MemberRecord member = state.groups().member(conversation, peer);
+        if (member == null) {
+            return Conversations.isDirect(conversation) ? Rejection.NOT_A_GROUP : Rejection.NOT_A_MEMBER;
+        }
+        if (!GroupVisibility.isAdmin(member)) {
+            return Rejection.ROLE_TOO_LOW;
+        }
+        return state.scanBudgetLeft() == 0 ? Rejection.RATE_LIMITED : null;
     }
 
     private Outcome withSameBody(StoredMessage message) {

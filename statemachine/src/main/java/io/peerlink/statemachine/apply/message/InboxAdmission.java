@@ -1,6 +1,7 @@
 package io.peerlink.statemachine.apply.message;
 
 import com.google.protobuf.ByteString;
+import io.peerlink.log.v1.ChatCommand;
 import io.peerlink.log.v1.SendMessage;
 import io.peerlink.state.v1.ShareRecord;
 import io.peerlink.statemachine.Rejection;
@@ -29,6 +30,17 @@ final class InboxAdmission {
         this.inbox = inbox;
         this.sender = sender;
         this.request = request;
+    }
+
+    /** Decides on an edit that enlarges a pending message, to which only the byte limit applies. */
+    static InboxAdmission ofEdit(EntryState state, OpenInbox inbox, String sender, ChatCommand.Edit edit) {
+        return new InboxAdmission(
+                state,
+                inbox,
+                sender,
+                SendMessage.newBuilder()
+                        .setInboxBytesMax(edit.getInboxBytesMax())
+                        .build());
     }
 
     /** Returns the reason for rejecting the next message, or null if it is accepted. */
@@ -81,7 +93,7 @@ final class InboxAdmission {
         if (reaches(messages + share.getMessages() + addedMessages, request.getInboxMax())) {
             return Rejection.SHARE_FULL;
         }
-        return reaches(bytes + share.getBytes() + addedBytes, request.getInboxBytesMax())
+        return reaches(bytes + share.getBytes() + share.getEditedBytes() + addedBytes, request.getInboxBytesMax())
                 ? Rejection.SHARE_BYTES_FULL
                 : null;
     }

@@ -65,7 +65,8 @@ public final class ScheduleApplier {
                                 .clearBodies()
                                 .addBodies(body)
                                 .build(),
-                        tracked ? Tokens.id(token) : 0);
+                        tracked ? Tokens.id(token) : 0,
+                        state.tokens().ancestors(sender, token));
         if (tracked && kind == NameKind.QUEUE) {
             state.schedules().listInQueue(sender, id);
         }

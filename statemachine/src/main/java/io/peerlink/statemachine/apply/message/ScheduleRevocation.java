@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Fails the pending schedules of a revoked token, or of a name that was locked or reassigned. The command takes the first step, and ticks take
+ * Fails the pending schedules of a revoked token and its descendants, or of a name that was locked or reassigned. The command takes the first step, and ticks take
  * the rest. Until the last step, a row in REVOCATIONS prevents the release of the remaining schedules.
  */
 public final class ScheduleRevocation {
@@ -56,10 +56,15 @@ public final class ScheduleRevocation {
 
     /** Returns true if an unfinished revocation covers the schedule. */
     boolean covers(String sender, long id, ScheduleRecord schedule) {
-        return Stream.of(ALL_CREDENTIALS, schedule.getToken())
-                .distinct()
+        return authorities(schedule)
                 .map(token -> find(sender, token))
                 .anyMatch(revocation -> revocation != null && id <= revocation.getLastSchedule());
+    }
+
+    /** Returns the ids whose revocation fails the schedule. */
+    private static Stream<Long> authorities(ScheduleRecord schedule) {
+        return Stream.concat(Stream.of(ALL_CREDENTIALS, schedule.getToken()), schedule.getTokenAncestorsList().stream())
+                .distinct();
     }
 
     private @Nullable RevocationRecord find(String sender, long token) {
@@ -95,7 +100,7 @@ public final class ScheduleRevocation {
                                     Objects.requireNonNull(Schedules.find(state.transaction(), sender, id));
                             budget.chargeFor(schedule);
                             if (id <= revocation.getLastSchedule()
-                                    && (token == ALL_CREDENTIALS || token == schedule.getToken())) {
+                                    && authorities(schedule).anyMatch(authority -> authority == token)) {
                                 ScheduleEndings.unsent(state, sender, id, schedule, Rejection.SCHEDULE_REVOKED);
                                 budget.charge(3);
                             }

@@ -173,6 +173,8 @@ public final class SendMessageApplier {
                             route.sender(),
                             ReplyRecord.newBuilder()
                                     .setSequence(sequence)
+                                    .setFromWorker(state.entry().reached(Formats.VERSION_0_5)
+                                            && new QueueApplier(state).isReplyOfWorker(route.sender(), request))
                                     .setInboxSequence(route.inboxes().get(0).head() - count + 1)
                                     .build());
         }

@@ -8,6 +8,7 @@ import io.peerlink.statemachine.Outcome.RequestResult;
 import io.peerlink.statemachine.Rejection;
 import io.peerlink.statemachine.state.Directory;
 import io.peerlink.statemachine.state.EntryState;
+import java.util.Objects;
 import java.util.stream.Stream;
 
 /** Updates the caller's directory profile and the visibility of its presence. */
@@ -23,6 +24,14 @@ public final class ProfileApplier {
                 .anyMatch(text -> text.indexOf(0) >= 0)) {
             return new RequestResult.Refused(Rejection.BAD_PROFILE);
         }
+        boolean listed = (request.hasListed() && state.entry().reached(Formats.VERSION_0_4))
+                ? request.getListed()
+                : !Directory.isUnlisted(state.transaction(), peer)
+                        && !Objects.requireNonNull(state.peers().find(peer)).getStaysUnlisted();
+        if (state.entry().reached(Formats.VERSION_0_5)) {
+            // A deletion leaves no row in UNLISTED_PROFILES.
+            state.peers().setStaysUnlisted(peer, !listed && request.getTermsCount() == 0);
+        }
         Directory.replace(
                 state.transaction(),
                 peer,
@@ -32,9 +41,7 @@ public final class ProfileApplier {
                         .addAllTags(request.getTagsList())
                         .addAllTerms(request.getTermsList())
                         .build(),
-                (request.hasListed() && state.entry().reached(Formats.VERSION_0_4))
-                        ? request.getListed()
-                        : !Directory.isUnlisted(state.transaction(), peer));
+                listed);
         return new RequestResult.Done(peer, state.clockMs());
     }
 

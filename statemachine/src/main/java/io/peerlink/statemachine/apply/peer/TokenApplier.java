@@ -53,7 +53,20 @@ public final class TokenApplier {
         if (Integer.compareUnsigned(live.size(), command.getTokensMax()) >= 0) {
             return new Outcome.Refused(Rejection.TOO_MANY_TOKENS);
         }
-        return new Outcome.TokenCreated(state.tokens().add(peer, grant, expiresAtMs));
+        return new Outcome.TokenCreated(
+                state.tokens().add(peer, grant, expiresAtMs, lineage(command.getCaller(), live)));
+    }
+
+    /** Returns the caller's token and its ancestors. Only a live token can be revoked, so years of rotation do not lengthen the list. */
+    private List<Long> lineage(Caller caller, List<TokenView> live) {
+        if (!state.entry().reached(Formats.VERSION_0_5)) {
+            return List.of();
+        }
+        List<Long> ancestors = state.tokens().ancestors(caller.getPeer(), caller.getToken());
+        return live.stream()
+                .filter(token -> token.hash().equals(caller.getToken()) || ancestors.contains(Tokens.id(token.hash())))
+                .map(token -> Tokens.id(token.hash()))
+                .toList();
     }
 
     /** Returns the credential whose scopes and expiry bound a new token; null for a key. */
@@ -77,12 +90,28 @@ public final class TokenApplier {
                         .noneMatch(token -> token.hash().startsWith(command.getId()))) {
             return new Outcome.Refused(Rejection.UNKNOWN_TOKEN);
         }
-        state.tokens().removeIf(peer, token -> token.hash().startsWith(command.getId()));
-        state.report(new Effect.AccessEnded(peer, command.getId(), 0, Rejection.BAD_TOKEN));
+        remove(peer, List.of(command.getId()));
         if ((byOperator || command.getCompromised()) && state.entry().reached(Formats.VERSION_0_4)) {
-            endAuthority(peer, Tokens.id(command.getId()));
+            long leaked = Tokens.id(command.getId());
+            remove(peer, descendants(command.getCaller(), leaked));
+            endAuthority(peer, leaked);
         }
         return new Outcome.AccessChanged(state.clockMs());
+    }
+
+    private void remove(String peer, List<ByteString> ids) {
+        state.tokens().removeIf(peer, token -> ids.stream().anyMatch(token.hash()::startsWith));
+        ids.forEach(id -> state.report(new Effect.AccessEnded(peer, id, 0, Rejection.BAD_TOKEN)));
+    }
+
+    /** Spares the caller's own token. A peer without a key can replace a leaked first token only with one of its descendants. */
+    private List<ByteString> descendants(Caller caller, long leaked) {
+        return Tokens.all(state.transaction(), caller.getPeer()).stream()
+                .map(TokenView::hash)
+                .filter(hash -> !hash.equals(caller.getToken())
+                        && state.tokens().ancestors(caller.getPeer(), hash).contains(leaked))
+                .map(hash -> hash.substring(0, ID_BYTES))
+                .toList();
     }
 
     private void endAuthority(String peer, long token) {

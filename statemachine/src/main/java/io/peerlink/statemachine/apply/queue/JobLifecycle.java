@@ -53,7 +53,7 @@ public final class JobLifecycle {
         JobRun.Builder run = JobRun.newBuilder();
         if (!request.getOrderKey().isEmpty() && state.entry().reached(Formats.VERSION_0_4)) {
             run.setState(JobState.JOB_BLOCKED)
-                    .setOrderKey(request.getOrderKey())
+                    .setOrderKey(keys.keyOf(request))
                     .setPositionOffset(queue.record().getRejoined());
         }
         JobRange jobs = new JobRange(

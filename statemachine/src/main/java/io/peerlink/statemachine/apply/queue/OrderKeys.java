@@ -1,8 +1,10 @@
 package io.peerlink.statemachine.apply.queue;
 
+import io.peerlink.log.v1.SendMessage;
 import io.peerlink.state.v1.JobRun;
 import io.peerlink.state.v1.JobState;
 import io.peerlink.state.v1.OrderKeyRecord;
+import io.peerlink.statemachine.Formats;
 import io.peerlink.statemachine.state.EntryState;
 import io.peerlink.statemachine.state.JobRange;
 import io.peerlink.statemachine.state.OpenQueue;
@@ -21,6 +23,19 @@ final class OrderKeys {
     OrderKeys(EntryState state, OpenQueue queue) {
         this.state = state;
         this.queue = queue;
+    }
+
+    /** Returns the key of new jobs. While jobs from before log format 16 hold another spelling than the canonical one, new jobs join them. */
+    String keyOf(SendMessage request) {
+        String canonical = request.getCanonicalOrderKey();
+        return canonical.isEmpty()
+                        || canonical.indexOf(0) >= 0
+                        || !state.entry().reached(Formats.VERSION_0_5)
+                        || state.transaction()
+                                        .get(Tables.ORDER_KEYS, KeyCodec.names(queue.name(), request.getOrderKey()))
+                                != null
+                ? request.getOrderKey()
+                : canonical;
     }
 
     boolean isHolder(JobRange row) {

@@ -4,17 +4,21 @@ import io.peerlink.log.v1.ChangeGroup;
 import io.peerlink.log.v1.CreateQueue;
 import io.peerlink.log.v1.QueueCommand;
 import io.peerlink.log.v1.SendMessage;
+import io.peerlink.state.v1.FinalStateRecord;
+import io.peerlink.state.v1.JobRun;
 import io.peerlink.state.v1.MemberRecord;
 import io.peerlink.state.v1.NameKind;
 import io.peerlink.state.v1.QueueRecord;
 import io.peerlink.state.v1.QueueRecordOrBuilder;
 import io.peerlink.state.v1.Role;
+import io.peerlink.statemachine.Conversations;
 import io.peerlink.statemachine.Formats;
 import io.peerlink.statemachine.Outcome;
 import io.peerlink.statemachine.Rejection;
 import io.peerlink.statemachine.apply.shared.Callers;
 import io.peerlink.statemachine.apply.shared.RowBudget;
 import io.peerlink.statemachine.state.EntryState;
+import io.peerlink.statemachine.state.FinalStates;
 import io.peerlink.statemachine.state.Interval;
 import io.peerlink.statemachine.state.JobRange;
 import io.peerlink.statemachine.state.OpenQueue;
@@ -118,6 +122,24 @@ public final class QueueApplier {
             case JOB_RETRY, JOB_DELAYED, JOB_LEASED, JOB_CONFIRMED -> job.wasLostBy(sender);
             default -> false;
         };
+    }
+
+    /** Returns true if the message answers a job that its sender leased. Any member counts once the job's attempts are no longer known. */
+    public boolean isReplyOfWorker(String sender, SendMessage message) {
+        String queue = message.getReplyToConversation();
+        long sequence = message.getReplyToSequence();
+        if (Conversations.isDirect(queue)
+                || state.queues().find(queue) == null
+                || sequence > state.messages().of(queue).lastSequence()) {
+            return false;
+        }
+        JobRange job = JobRange.find(state.transaction(), queue, sequence, sequence);
+        FinalStateRecord trimmed = job == null ? FinalStates.find(state.transaction(), queue, sequence) : null;
+        JobRun run = job != null ? job.run() : trimmed != null ? trimmed.getJob() : null;
+        return run == null
+                ? state.groups().member(queue, sender) != null
+                : run.getHistoryList().stream()
+                        .anyMatch(attempt -> attempt.getWorker().equals(sender));
     }
 
     /** Returns true for an operator's administrative command. The leader has authenticated the operator, who cannot lease jobs. */

@@ -6,8 +6,10 @@ import io.peerlink.log.v1.TenureTrim;
 import io.peerlink.log.v1.Trim;
 import io.peerlink.state.v1.SweepRecord;
 import io.peerlink.state.v1.TenureRecord;
+import io.peerlink.statemachine.Formats;
 import io.peerlink.statemachine.Outcome;
 import io.peerlink.statemachine.state.EntryState;
+import io.peerlink.statemachine.state.FinalStates;
 import io.peerlink.statemachine.state.Floors;
 import io.peerlink.statemachine.state.Interval;
 import io.peerlink.statemachine.state.Revisions;
@@ -55,6 +57,9 @@ public final class TrimApplier {
         delete(Tables.MESSAGES, prefix, trim.getRunsList());
         delete(Tables.JOBS, prefix, trim.getJobsList());
         trim.getPeersList().forEach(peer -> prune(conversation, peer));
+        if (state.entry().reached(Formats.VERSION_0_5)) {
+            FinalStates.add(state, conversation, trim.getFinalStatesList());
+        }
         if (trim.getRunsCount() > 0) {
             long lastRun =
                     trim.getRunsList().stream().mapToLong(Long::longValue).sum();

@@ -104,8 +104,7 @@ final class AccountErasure {
                 erasure.getResumeAt().isEmpty() ? prefix : erasure.getResumeAt().toByteArray();
         var rows = state.transaction().page(Tables.REACTIONS, from, KeyCodec.endOf(prefix), ROWS_PER_STEP / 4);
         for (var row : rows) {
-            new Reactions(state, KeyCodec.nameAt(row.key(), prefix.length), row.lastNumber())
-                    .remove(peer, row.value().getKeysList());
+            new Reactions(state, KeyCodec.nameAt(row.key(), prefix.length), row.lastNumber()).remove(peer, any -> true);
             erasure.setResumeAt(ByteString.copyFrom(row.key()));
         }
         budget.charge(10L * rows.size());

@@ -46,7 +46,7 @@ public final class ErasureApplier {
         return erase(peer, command.getPurgeNow(), command.getCaller().getIncarnation());
     }
 
-    /** Starts the erasure of a registered peer, or expedites its purge. Repeating an erasure from before log format 15 also erases its failure reasons. */
+    /** Starts the erasure of a registered peer, or expedites its purge. Repeating an erasure from an earlier log format also erases what that format left. */
     public Outcome erase(String peer, boolean purgeNow) {
         return erase(peer, purgeNow, 0);
     }
@@ -67,7 +67,7 @@ public final class ErasureApplier {
                             .setPurgeNow(purgeNow));
             // The first step runs in a later entry, because this one lists its new conversations only when it commits.
             continueAt(state.clockMs() + 1, peer);
-        } else if (erasesReasons() && !erasure.getLocatesReasons() && erasure.getPhase() == ErasurePhase.ERASING_DONE) {
+        } else if (erasure.getPhase() == ErasurePhase.ERASING_DONE && leftText(erasure)) {
             store(
                     peer,
                     erasure.toBuilder()
@@ -123,7 +123,7 @@ public final class ErasureApplier {
             if (erasure.getPhase() == ErasurePhase.ERASING_REASONS) {
                 // Confirmed rows can stay in the peer's own inbox.
                 FailureReasons.addLocation(state, peer, peer);
-                erasure.setLocatesReasons(true);
+                erasure.setLocatesReasons(true).setErasesLabels(state.entry().reached(Formats.VERSION_0_5));
             }
         }
         if (erasure.getPhase() == ErasurePhase.ERASING_DONE) {
@@ -133,6 +133,12 @@ public final class ErasureApplier {
             continueAt(state.clockMs(), peer);
         }
         store(peer, erasure);
+    }
+
+    /** Returns true if a finished erasure left failure reasons or instance labels that the current format can erase. */
+    private boolean leftText(ErasureRecord erasure) {
+        return (erasesReasons() && !erasure.getLocatesReasons())
+                || (state.entry().reached(Formats.VERSION_0_5) && !erasure.getErasesLabels());
     }
 
     private boolean erasesReasons() {

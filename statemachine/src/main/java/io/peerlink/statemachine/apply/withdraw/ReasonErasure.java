@@ -10,6 +10,7 @@ import io.peerlink.state.v1.JobRun;
 import io.peerlink.state.v1.NameKind;
 import io.peerlink.state.v1.ReceiptEntry;
 import io.peerlink.statemachine.Conversations;
+import io.peerlink.statemachine.Formats;
 import io.peerlink.statemachine.apply.shared.RowBudget;
 import io.peerlink.statemachine.state.EntryState;
 import io.peerlink.statemachine.state.FailureReasons;
@@ -22,10 +23,11 @@ import io.peerlink.statemachine.store.Row;
 import io.peerlink.statemachine.store.Table;
 import io.peerlink.statemachine.store.Transaction;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
- * The steps of an erasure that replace the failure reasons which the peer wrote, and those of its messages. The peer's rows in
- * REASON_LOCATIONS are the work list. Each method takes one step, and returns true once nothing is left.
+ * The steps of an erasure that replace the failure reasons which the peer wrote, and those of its messages. They also delete its
+ * instance labels. The peer's rows in REASON_LOCATIONS are the work list. Each method takes one step, and returns true once nothing is left.
  */
 final class ReasonErasure {
     private static final int ROWS_PER_STEP = 200;
@@ -132,6 +134,11 @@ final class ReasonErasure {
 
     private void eraseInJobs(Row<JobRun> row) {
         JobRun.Builder run = row.value().toBuilder();
+        if (state.entry().reached(Formats.VERSION_0_5)) {
+            Stream.concat(run.getHistoryBuilderList().stream(), run.getUncountedBuilderList().stream())
+                    .filter(attempt -> attempt.getWorker().equals(peer))
+                    .forEach(AttemptRecord.Builder::clearInstance);
+        }
         for (AttemptRecord.Builder attempt : run.getHistoryBuilderList()) {
             if (isPeersData(run.getSender(), attempt.getWorker(), attempt.getReason())) {
                 attempt.setReason(FailureReasons.ERASED);

@@ -6,7 +6,6 @@ import io.peerlink.protocol.v1.ErrorCode;
 import io.peerlink.server.edge.protocol.ErrorMapper;
 import io.peerlink.statemachine.Rejection;
 import io.peerlink.text.BodyCharset;
-import io.vertx.core.MultiMap;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;
@@ -145,7 +144,8 @@ final class RequestCycle {
                     "run peerlink operator init NAME, list the key in access.operators-file, and send the result of"
                             + " peerlink operator token NAME as a bearer token");
         }
-        Parameters query = new Parameters(queryOf(routing), route.query());
+        UrlText.requireValidPath(request.path());
+        Parameters query = new Parameters(UrlText.query(routing), route.query());
         InetSocketAddress client = connection.client();
         Consumer<ByteString> handle = body -> {
             JsonFields fields = JsonFields.parse(route.rawBody() ? ByteString.EMPTY : asUtf8(body), route.fields());
@@ -168,14 +168,6 @@ final class RequestCycle {
             throw Problem.of(ErrorMapper.error(Rejection.BAD_CONTENT_TYPE));
         }
         return JsonInput.toUtf8(json, contentType);
-    }
-
-    private static MultiMap queryOf(RoutingContext routing) {
-        try {
-            return routing.queryParams();
-        } catch (RuntimeException e) {
-            throw Problem.badRequest("the query string has an invalid percent-encoding", "write a percent sign as %25");
-        }
     }
 
     private boolean hasBody() {

@@ -68,6 +68,19 @@ public record Route(
         return new Route(method, path, access, query, fields, rawBody, bytes, handler);
     }
 
+    /** Returns a route whose handler runs only after this check has succeeded. */
+    public Route after(Function<Exchange, CompletableFuture<?>> check) {
+        return new Route(
+                method,
+                path,
+                access,
+                query,
+                fields,
+                rawBody,
+                jsonBytesMax,
+                exchange -> check.apply(exchange).thenCompose(passed -> handler.apply(exchange)));
+    }
+
     public String operation() {
         return method.name() + " " + path;
     }

@@ -17,6 +17,7 @@ import io.peerlink.server.edge.web.routes.common.CredentialChecks;
 import io.peerlink.server.edge.web.routes.common.Json;
 import io.peerlink.server.edge.web.routes.message.MessageRoutes;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** The routes for the conversation list, mutes, typing, presence and the stream of signals. */
@@ -55,14 +56,12 @@ public final class ChatRoutes {
     }
 
     private static CompletableFuture<Reply> mute(Exchange exchange) {
-        return setMute(
-                exchange,
-                SetMuteRequest.newBuilder()
-                        .setMuted(true)
-                        .setUntilMs(exchange.fields()
-                                .time("until")
-                                .map(untilMs -> Math.max(1, untilMs))
-                                .orElse(0L)));
+        Optional<Long> untilMs = exchange.fields().time("until");
+        if (untilMs.isPresent() && untilMs.get() <= System.currentTimeMillis()) {
+            throw Problem.badRequest(
+                    "the field until is in the past", "choose a later time, or end a mute with DELETE");
+        }
+        return setMute(exchange, SetMuteRequest.newBuilder().setMuted(true).setUntilMs(untilMs.orElse(0L)));
     }
 
     private static CompletableFuture<Reply> setMute(Exchange exchange, SetMuteRequest.Builder request) {

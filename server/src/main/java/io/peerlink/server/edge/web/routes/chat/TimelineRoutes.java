@@ -1,6 +1,7 @@
 package io.peerlink.server.edge.web.routes.chat;
 
 import com.google.gson.JsonArray;
+import io.peerlink.protocol.v1.ClearReactionRequest;
 import io.peerlink.protocol.v1.EditMessageRequest;
 import io.peerlink.protocol.v1.GetHistoryRequest;
 import io.peerlink.protocol.v1.ListChangesRequest;
@@ -33,7 +34,8 @@ public final class TimelineRoutes {
                 Route.of("GET" + MESSAGES + "/{n}", TimelineRoutes::message).withQuery("states"),
                 Route.of("PATCH" + MESSAGES + "/{n}", TimelineRoutes::edit).withRawBody(),
                 Route.of("PUT" + MESSAGES + "/{n}/reactions/{key}", exchange -> react(exchange, false)),
-                Route.of("DELETE" + MESSAGES + "/{n}/reactions/{key}", exchange -> react(exchange, true)),
+                Route.of("DELETE" + MESSAGES + "/{n}/reactions/{key}", TimelineRoutes::unreact)
+                        .withQuery("all"),
                 Route.of("GET /v1/conversations/{name}/changes", TimelineRoutes::changes)
                         .withQuery("since", "limit"));
     }
@@ -105,6 +107,18 @@ public final class TimelineRoutes {
                         MessageJson.id(edited.getConversation(), request.getSequence()),
                         "edited_at",
                         Json.time(edited.getEditedAtMs()))));
+    }
+
+    private static CompletableFuture<Reply> unreact(Exchange exchange) {
+        if (!exchange.query().flag("all")) {
+            return react(exchange, true);
+        }
+        ClearReactionRequest request = ClearReactionRequest.newBuilder()
+                .setConversation(exchange.path("name"))
+                .setSequence(MessageRoutes.sequence(exchange))
+                .setKey(exchange.path("key"))
+                .build();
+        return exchange.callIdempotent(Operations.CLEAR_REACTION, () -> request).thenApply(done -> Reply.NO_CONTENT);
     }
 
     private static CompletableFuture<Reply> react(Exchange exchange, boolean remove) {

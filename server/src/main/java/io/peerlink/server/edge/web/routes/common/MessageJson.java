@@ -89,6 +89,8 @@ public final class MessageJson {
                 textIsBody ? Optional.empty() : Optional.of(Json.base64(body)),
                 "retracted",
                 Json.ifTrue(run.getRetracted()),
+                "withheld",
+                Json.ifTrue(run.getWithheld()),
                 "edited_at",
                 run.getEditedAtMs() == 0 ? Optional.empty() : Json.time(run.getEditedAtMs()),
                 "reactions",

@@ -2,15 +2,18 @@ package io.peerlink.server.edge.web.routes.group;
 
 import com.google.gson.JsonObject;
 import io.peerlink.protocol.v1.ChangeGroup;
+import io.peerlink.protocol.v1.GetQueueRequest;
 import io.peerlink.protocol.v1.GroupRole;
 import io.peerlink.protocol.v1.JoinGroup;
 import io.peerlink.protocol.v1.LeaveGroup;
 import io.peerlink.protocol.v1.ListMembersRequest;
 import io.peerlink.protocol.v1.Member;
+import io.peerlink.protocol.v1.QueueInfo;
 import io.peerlink.protocol.v1.Request;
 import io.peerlink.server.edge.api.Operations;
 import io.peerlink.server.edge.web.http.Exchange;
 import io.peerlink.server.edge.web.http.Parameters;
+import io.peerlink.server.edge.web.http.Problem;
 import io.peerlink.server.edge.web.http.Reply;
 import io.peerlink.server.edge.web.http.Route;
 import io.peerlink.server.edge.web.routes.common.Json;
@@ -31,7 +34,27 @@ public final class MembershipRoutes {
 
     /** Returns the routes below {@code /v1/groups/{group}} or {@code /v1/queues/{queue}}, for the kind "group" or "queue". */
     public static List<Route> of(String kind) {
-        return new MembershipRoutes(kind).all();
+        List<Route> routes = new MembershipRoutes(kind).all();
+        return kind.equals("queue")
+                ? routes.stream()
+                        .map(route -> route.after(MembershipRoutes::requireNoGroup))
+                        .toList()
+                : routes;
+    }
+
+    /** The protocol's requests accept both kinds. Every other refusal is left to the request itself, such as that of a non-member. */
+    private static CompletableFuture<?> requireNoGroup(Exchange exchange) {
+        return exchange.call(
+                        Operations.GET_QUEUE,
+                        GetQueueRequest.newBuilder()
+                                .setQueue(exchange.path("queue"))
+                                .build())
+                .exceptionallyCompose(
+                        failure -> switch (Problem.of(failure).error().getCode()) {
+                            case NOT_A_MEMBER, UNKNOWN_NAME ->
+                                CompletableFuture.completedFuture(QueueInfo.getDefaultInstance());
+                            default -> CompletableFuture.failedFuture(failure);
+                        });
     }
 
     private List<Route> all() {

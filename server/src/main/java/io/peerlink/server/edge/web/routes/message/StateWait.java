@@ -39,6 +39,10 @@ final class StateWait {
     private final GetStatusRequest.Builder request;
     private final CompletableFuture<JsonObject> result = new CompletableFuture<>();
     private RecipientState worstSettled = RecipientState.STATE_READ;
+
+    /** The result if the message is trimmed during the wait. */
+    private RecipientState reached = RecipientState.STATE_SENT;
+
     private Duration delay = DELAY_MIN;
 
     private StateWait(Exchange exchange, AcceptedSends sent, RecipientState wanted, Duration timeout) {
@@ -70,7 +74,7 @@ final class StateWait {
             } else if (Problem.of(failure).error().getRetryable() && !deadline.hasPassed()) {
                 pollLater();
             } else {
-                complete(RecipientState.STATE_SENT);
+                complete(reached);
             }
         });
     }
@@ -85,6 +89,11 @@ final class StateWait {
                 return;
             }
         }
+        if (!status.getMore() && status.getRecipientsCount() > 0) {
+            reached = status.getRecipientsList().stream()
+                    .map(RecipientStatus::getState)
+                    .reduce(worstSettled, StateWait::worse);
+        }
         for (RecipientStatus recipient : status.getRecipientsList()) {
             RecipientState state = recipient.getState();
             boolean behind = state == RecipientState.STATE_SENT
@@ -93,7 +102,7 @@ final class StateWait {
                 pollLater();
                 return;
             }
-            worstSettled = ORDER.indexOf(state) < ORDER.indexOf(worstSettled) ? state : worstSettled;
+            worstSettled = worse(state, worstSettled);
             request.setAfterPeer(recipient.getPeer());
         }
         if (status.getMore() && worstSettled != RecipientState.STATE_SENT) {
@@ -101,6 +110,10 @@ final class StateWait {
         } else {
             complete(request.getAfterPeer().isEmpty() ? RecipientState.STATE_SENT : worstSettled);
         }
+    }
+
+    private static RecipientState worse(RecipientState one, RecipientState other) {
+        return ORDER.indexOf(one) < ORDER.indexOf(other) ? one : other;
     }
 
     private void complete(RecipientState state) {
