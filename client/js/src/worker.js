@@ -220,7 +220,7 @@ export class Worker {
     this.#unsettled.add(giveBack);
     const endWatch = this.#host.cancellations.watch(job.id, stop);
     // Equivalent spellings are one key.
-    const key = json.order_key?.normalize();
+    const key = json.order_key?.replace(/\uFE0E|\uFE0F/g, "").normalize();
     let hasSlot = true;
     /** @type {ReturnType<typeof setTimeout> | undefined} */
     let timer;

@@ -39,7 +39,7 @@ class _Leased:
     @property
     def key(self) -> str:
         """The order key, in which equivalent spellings are equal. It is empty if there is none."""
-        return unicodedata.normalize("NFC", self.job.order_key or "")
+        return unicodedata.normalize("NFC", (self.job.order_key or "").replace("\ufe0e", "").replace("\ufe0f", ""))
 
 
 class Worker:

@@ -8,7 +8,7 @@ import io.peerlink.client.Job;
 import io.peerlink.client.WorkOptions;
 import io.peerlink.client.WorkQueue;
 import io.peerlink.client.Worker;
-import java.text.Normalizer;
+import io.peerlink.text.KeySpelling;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -85,7 +85,7 @@ public final class JobRunner implements AutoCloseable {
 
     /** With a count, each slot is its own worker, which cannot know that another slot's program is still being stopped. */
     private void runInTurn(Job job) throws AttemptFailedException, InterruptedException {
-        Optional<String> key = job.orderKey().map(text -> Normalizer.normalize(text, Normalizer.Form.NFC));
+        Optional<String> key = job.orderKey().map(KeySpelling::canonical);
         CompletableFuture<Void> done = new CompletableFuture<>();
         try {
             key.map(text -> lastOfKey.put(text, done)).ifPresent(CompletableFuture::join);

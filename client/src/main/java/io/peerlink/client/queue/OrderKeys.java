@@ -1,6 +1,6 @@
 package io.peerlink.client.queue;
 
-import java.text.Normalizer;
+import io.peerlink.text.KeySpelling;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -49,6 +49,6 @@ final class OrderKeys {
 
     /** Equivalent spellings are one key. */
     private static Optional<String> keyOf(LeasedJob job) {
-        return job.orderKey().map(key -> Normalizer.normalize(key, Normalizer.Form.NFC));
+        return job.orderKey().map(KeySpelling::canonical);
     }
 }

@@ -20,7 +20,6 @@ final class KeyText {
     private static final Pattern REFUSED = Pattern.compile("[\\p{Cc}\\ufffd-\\uffff" + INVISIBLE + "]");
 
     private static final Pattern DRAWN = Pattern.compile("[^\\p{Z}\\p{M}" + INVISIBLE + "]");
-    private static final Pattern EMOJI_SELECTORS = Pattern.compile("[\\ufe0e\\ufe0f]");
 
     private KeyText() {}
 
@@ -35,13 +34,6 @@ final class KeyText {
 
     static String normalize(String text) {
         return Normalizer.normalize(text, Normalizer.Form.NFC);
-    }
-
-    /** Returns the same text for all spellings that differ only in Unicode normalization or in emoji variation selectors. */
-    static String canonical(String text) {
-        return isPrintableAscii(text)
-                ? text
-                : normalize(EMOJI_SELECTORS.matcher(text).replaceAll(""));
     }
 
     private static boolean isPrintableAscii(String text) {

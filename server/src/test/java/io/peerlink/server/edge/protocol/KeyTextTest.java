@@ -2,6 +2,7 @@ package io.peerlink.server.edge.protocol;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.peerlink.text.KeySpelling;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -54,7 +55,7 @@ final class KeyTextTest {
 
     @Test
     void theCanonicalFormIgnoresNormalizationAndSelectorsButNotSkinTones() {
-        assertThat(KeyText.canonical("e\u0301👍\ufe0f")).isEqualTo("é👍");
-        assertThat(KeyText.canonical("👍🏽")).isEqualTo("👍🏽");
+        assertThat(KeySpelling.canonical("e\u0301👍\ufe0f")).isEqualTo("é👍");
+        assertThat(KeySpelling.canonical("👍🏽")).isEqualTo("👍🏽");
     }
 }

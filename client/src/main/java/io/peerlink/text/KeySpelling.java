@@ -1,0 +1,18 @@
+package io.peerlink.text;
+
+import java.text.Normalizer;
+import java.util.regex.Pattern;
+
+/** The equivalence of order keys, on which routers and workers must agree. */
+public final class KeySpelling {
+    private static final Pattern EMOJI_SELECTORS = Pattern.compile("[\\ufe0e\\ufe0f]");
+
+    private KeySpelling() {}
+
+    /** Returns the same text for all spellings that differ only in Unicode normalization or in emoji variation selectors. */
+    public static String canonical(String key) {
+        return key.chars().allMatch(c -> c < 0x80)
+                ? key
+                : Normalizer.normalize(EMOJI_SELECTORS.matcher(key).replaceAll(""), Normalizer.Form.NFC);
+    }
+}
