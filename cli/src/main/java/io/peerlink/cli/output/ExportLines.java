@@ -55,7 +55,7 @@ public final class ExportLines {
         send.orderKey().ifPresent(key -> fields.addProperty("order_key", key));
         send.schedule().content().ifPresent(content -> {
             fields.addProperty("content_type", content.contentType());
-            if (content.text().isEmpty()) {
+            if (content.text().isEmpty() && send.body().length > 0) {
                 fields.addProperty("body_base64", Base64.getEncoder().encodeToString(send.body()));
             }
         });
