@@ -1,9 +1,13 @@
 package io.peerlink.cli.mcp;
 
+import io.peerlink.client.ErrorCode;
 import io.peerlink.client.PeerLinkClient;
+import io.peerlink.client.PeerLinkException;
 import io.peerlink.client.QueueInfo;
-import io.peerlink.client.WorkQueue;
 import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 
 /** The tools for groups, and for the membership of queues. */
 record GroupTools(PeerLinkClient client) {
@@ -72,10 +76,17 @@ record GroupTools(PeerLinkClient client) {
     }
 
     private Fields join(ToolCall call) throws InterruptedException {
-        // WorkQueue.join also joins a group, and is idempotent.
-        WorkQueue target = client.queue(call.text("name"));
-        call.await(target.join());
-        return new Fields().put("joined", target.name());
+        String name = call.text("name");
+        call.await(client.joinGroup(name)
+                .exceptionallyCompose(failure -> isAlreadyAMember(failure)
+                        ? CompletableFuture.completedFuture(null)
+                        : CompletableFuture.failedFuture(failure)));
+        return new Fields().put("joined", name.toLowerCase(Locale.ROOT));
+    }
+
+    private static boolean isAlreadyAMember(Throwable failure) {
+        Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+        return cause instanceof PeerLinkException refusal && refusal.code() == ErrorCode.ALREADY_A_MEMBER;
     }
 
     private static Fields queue(QueueInfo queue) {

@@ -96,6 +96,16 @@ final class WorkQueueIT extends SdkFixture {
     }
 
     @Test
+    void aQueueHandleNeitherJoinsNorLeavesAGroup() {
+        PeerLinkClient owner = connect("plain-owner");
+        owner.createGroup("plain-group").join();
+
+        assertThat(failureOf(connect("plain-guest").queue("plain-group").join()))
+                .isEqualTo(ErrorCode.NOT_A_QUEUE);
+        assertThat(failureOf(owner.queue("plain-group").leave())).isEqualTo(ErrorCode.NOT_A_QUEUE);
+    }
+
+    @Test
     void failedJobsBecomeDeadLettersThatCanBeRetriedAndPurged() {
         PeerLinkClient boss = connect("dead-boss");
         WorkQueue queue =

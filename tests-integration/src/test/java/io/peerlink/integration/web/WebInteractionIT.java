@@ -237,6 +237,9 @@ final class WebInteractionIT {
     void theRoutesOfAQueueDoNotActOnAGroup() {
         WebClient kai = web.register("kai");
         create("groups", "plain", "", kai);
+        create("groups", "closed", ",'private':true", kai);
+        assertThat(web.register("kit").post("/v1/queues/closed/join", "").body())
+                .contains("NOT_A_QUEUE");
 
         Stream.of(
                         web.register("kim").post("/v1/queues/plain/join", ""),

@@ -2,15 +2,16 @@ package io.peerlink.server.edge.web.routes.group;
 
 import com.google.gson.JsonObject;
 import io.peerlink.protocol.v1.ChangeGroup;
-import io.peerlink.protocol.v1.GetQueueRequest;
+import io.peerlink.protocol.v1.ErrorCode;
+import io.peerlink.protocol.v1.GetGroupRequest;
 import io.peerlink.protocol.v1.GroupRole;
 import io.peerlink.protocol.v1.JoinGroup;
 import io.peerlink.protocol.v1.LeaveGroup;
 import io.peerlink.protocol.v1.ListMembersRequest;
 import io.peerlink.protocol.v1.Member;
-import io.peerlink.protocol.v1.QueueInfo;
 import io.peerlink.protocol.v1.Request;
 import io.peerlink.server.edge.api.Operations;
+import io.peerlink.server.edge.protocol.ErrorMapper;
 import io.peerlink.server.edge.web.http.Exchange;
 import io.peerlink.server.edge.web.http.Parameters;
 import io.peerlink.server.edge.web.http.Problem;
@@ -18,6 +19,7 @@ import io.peerlink.server.edge.web.http.Reply;
 import io.peerlink.server.edge.web.http.Route;
 import io.peerlink.server.edge.web.routes.common.Json;
 import io.peerlink.server.edge.web.routes.message.MessageRoutes;
+import io.peerlink.statemachine.Rejection;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
@@ -42,19 +44,20 @@ public final class MembershipRoutes {
                 : routes;
     }
 
-    /** The protocol's requests accept both kinds. Every other refusal is left to the request itself, such as that of a non-member. */
+    /** The protocol's requests accept both kinds. Every other refusal is left to the request itself, such as that of a peer's name. */
     private static CompletableFuture<?> requireNoGroup(Exchange exchange) {
-        return exchange.call(
-                        Operations.GET_QUEUE,
-                        GetQueueRequest.newBuilder()
-                                .setQueue(exchange.path("queue"))
-                                .build())
-                .exceptionallyCompose(
-                        failure -> switch (Problem.of(failure).error().getCode()) {
-                            case NOT_A_MEMBER, UNKNOWN_NAME ->
-                                CompletableFuture.completedFuture(QueueInfo.getDefaultInstance());
-                            default -> CompletableFuture.failedFuture(failure);
-                        });
+        GetGroupRequest request =
+                GetGroupRequest.newBuilder().setGroup(exchange.path("queue")).build();
+        return exchange.call(Operations.GET_GROUP, request).handle((group, failure) -> {
+            Problem problem = failure == null ? null : Problem.of(failure);
+            if (problem == null || problem.error().getCode() == ErrorCode.NOT_A_MEMBER) {
+                throw Problem.of(ErrorMapper.error(Rejection.NOT_A_QUEUE));
+            }
+            if (problem.error().getCode() != ErrorCode.UNKNOWN_NAME) {
+                throw problem;
+            }
+            return true;
+        });
     }
 
     private List<Route> all() {
