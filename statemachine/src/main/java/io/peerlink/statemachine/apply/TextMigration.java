@@ -15,8 +15,8 @@ import java.util.HexFormat;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Brings the text that predates log format 16 under that format's rules. It deletes the titles of deleted groups, and merges equivalent
- * reaction keys. The raise takes the first step, and ticks take the rest.
+ * Migrates text that was stored before log format 16. It deletes the titles of deleted groups, and merges equivalent
+ * reaction keys. The command that raises the format runs the first step, and ticks run the rest.
  */
 final class TextMigration {
     private static final int ROWS_PER_STEP = 300;

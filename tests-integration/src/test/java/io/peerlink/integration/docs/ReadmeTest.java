@@ -38,7 +38,7 @@ final class ReadmeTest {
     void guaranteesAreStatedInFull() throws IOException {
         assertThat(readme())
                 .contains("**Not lost.**", "**Not doubled.**", "**In order.**", "**Delivered means confirmed.**")
-                .contains("**The sender is told.**", "Not promised:");
+                .contains("**The sender is notified.**", "Not promised:");
     }
 
     private static String readme() throws IOException {

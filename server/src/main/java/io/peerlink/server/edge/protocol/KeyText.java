@@ -23,7 +23,7 @@ final class KeyText {
 
     private KeyText() {}
 
-    /** Returns true if the text draws something, and has no control character or hidden character. */
+    /** Returns true if the text has a visible character, and no control character or hidden character. */
     static boolean isVisible(String text) {
         return isPrintableAscii(text)
                 ? !text.isBlank()

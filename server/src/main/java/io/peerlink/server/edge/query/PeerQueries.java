@@ -96,7 +96,7 @@ public final class PeerQueries {
                         .isPresent();
     }
 
-    /** A client that tracks single recipients would take an incomplete list for the whole, so that list needs the opt-in. */
+    /** A client that tracks each recipient would treat a partial list as complete, so a partial list needs the opt-in. */
     private static Optional<MessageStatus> statusAfterTrim(
             StateView view, String sender, String conversation, GetStatusRequest request) {
         return view.outbox()

@@ -25,7 +25,7 @@ final class OrderKeys {
         this.queue = queue;
     }
 
-    /** Returns the key of new jobs. While jobs from before log format 16 hold another spelling than the canonical one, new jobs join them. */
+    /** Returns the key of new jobs. While jobs from before log format 16 use a non-canonical spelling, new jobs use it too. */
     String keyOf(SendMessage request) {
         String canonical = request.getCanonicalOrderKey();
         return canonical.isEmpty()
