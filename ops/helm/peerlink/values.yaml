@@ -81,7 +81,8 @@ resources:
   requests: {cpu: "1", memory: 1536Mi}
   limits: {memory: 2Gi}
 
-# PEERLINK_MEMORY, such as 3Gi, for routers with thousands of sessions. Request as much in resources, with a limit a third higher.
+# PEERLINK_MEMORY, for routers with thousands of sessions: a whole number of Mi or Gi, from 1536Mi to 128Gi. Request as much in resources,
+# with a limit a third higher. The chart fails if this value exceeds the limit.
 memory: ""
 
 # How long a deleted pod keeps serving before SIGTERM, so that Services and load balancers can remove it first.

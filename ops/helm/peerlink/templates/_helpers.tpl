@@ -76,14 +76,34 @@ peerlink {
 }
 {{- end }}
 
+{{/* Fails if the start script would refuse this memory, or if the router would outgrow its limit. The context has role and keys. */}}
+{{- define "peerlink.checkMemory" -}}
+{{- $resources := .role.resources | default dict -}}
+{{- $limit := ($resources.limits).memory | default "" | toString -}}
+{{- with .role.memory -}}
+{{- $mib := mul (regexFind "^[0-9]+" . | atoi) (ternary 1024 1 (regexMatch "[gG]" .)) -}}
+{{- if or (lt $mib 1536) (gt $mib 131072) }}{{ fail (printf "%s must be from 1536Mi to 128Gi, not %s" $.keys.memory .) }}{{ end -}}
+{{- /* The start script reads 3G as 3Gi, so the limit is read in the same way. */ -}}
+{{- $unit := regexFind "[kKMGTPE]i?$" $limit -}}
+{{- $unitMib := get (dict "" (divf 1 1048576) "K" (divf 1 1024) "M" 1 "G" 1024 "T" 1048576) (trimSuffix "i" $unit | upper) | default 0 -}}
+{{- $limitMib := mulf (trimSuffix $unit $limit | float64) $unitMib -}}
+{{- if and $limitMib (gt (float64 $mib) (addf $limitMib 0.01)) -}}
+{{- fail (printf "%s is %s and exceeds the limit of %s in %s; set limits.memory a third higher" $.keys.memory . $limit $.keys.resources) -}}
+{{- end -}}
+{{- end -}}
+{{- end }}
+
 {{/* Renders the named template for the voters, and again for any listeners. Its context gains suffix, replicas, memory and resources. */}}
 {{- define "peerlink.perRole" -}}
 {{- $values := .root.Values -}}
 {{- $voters := dict "suffix" "" "replicas" $values.replicas "memory" $values.memory "resources" $values.resources -}}
+{{- include "peerlink.checkMemory" (dict "role" $voters "keys" (dict "memory" "memory" "resources" "resources")) -}}
 {{- include .template (merge $voters (pick .root "Values" "Release" "Chart")) }}
 {{- if gt (add $values.replicas $values.listeners) 9 }}{{ fail "replicas and listeners must not exceed 9 together" }}{{ end }}
 {{- if $values.listeners }}
 {{- $listeners := dict "suffix" "-listener" "replicas" $values.listeners "memory" ($values.listenerMemory | default $values.memory) "resources" ($values.listenerResources | default $values.resources) }}
+{{- $keys := dict "memory" (ternary "memory" "listenerMemory" (empty $values.listenerMemory)) "resources" (ternary "resources" "listenerResources" (empty $values.listenerResources)) }}
+{{- include "peerlink.checkMemory" (dict "role" $listeners "keys" $keys) }}
 ---
 {{ include .template (merge $listeners (pick .root "Values" "Release" "Chart")) }}
 {{- end }}

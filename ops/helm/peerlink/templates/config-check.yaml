@@ -1,9 +1,9 @@
-{{- if and .Release.IsUpgrade (eq (include "peerlink.state" .) "running") }}
+{{- define "peerlink.configCheck" -}}
 # Tries the new image, configuration and Secrets before the StatefulSets change. From then on, any evicted pod would return with them.
 apiVersion: v1
 kind: Pod
 metadata:
-  name: {{ include "peerlink.name" . }}-config-check
+  name: {{ include "peerlink.name" . }}{{ .suffix }}-config-check
   namespace: {{ .Release.Namespace | quote }}
   # No Service or disruption budget may select this pod.
   labels:
@@ -24,16 +24,19 @@ spec:
       {{- include "peerlink.container" . | nindent 6 }}
       command: [/opt/peerlink/bin/peerlink-server, config, check, /etc/peerlink/config/router.conf]
       env:
-        # After scaling up, the last voter is the one that the certificates may not name.
-        - {name: PEERLINK_ROUTER_ID, value: "{{ include "peerlink.name" . }}-{{ sub .Values.replicas 1 }}"}
+        # After scaling up, the last router is the one that the certificates may not name.
+        - {name: PEERLINK_ROUTER_ID, value: "{{ include "peerlink.name" . }}{{ .suffix }}-{{ sub .replicas 1 }}"}
         - {name: PEERLINK_JAVA_OPTS, value: {{ quote .Values.javaOptions }}}
-        {{- with .Values.memory }}
+        {{- with .memory }}
         - {name: PEERLINK_MEMORY, value: {{ quote . }}}
         {{- end }}
       resources:
         requests: {cpu: 100m, memory: 256Mi}
-        limits: {{ (.Values.resources).limits | default dict | toJson }}
+        limits: {{ (.resources).limits | default dict | toJson }}
       volumeMounts:
         - {name: data, mountPath: /var/lib/peerlink}
         {{- include "peerlink.mounts" . | nindent 8 }}
+{{- end -}}
+{{- if and .Release.IsUpgrade (eq (include "peerlink.state" .) "running") }}
+{{ include "peerlink.perRole" (dict "root" . "template" "peerlink.configCheck") }}
 {{- end }}

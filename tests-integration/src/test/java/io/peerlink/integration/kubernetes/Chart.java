@@ -10,7 +10,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Runs Helm on the chart in {@code ops/helm}, for the release {@code chat} in the namespace {@code apps}. */
@@ -24,8 +23,8 @@ final class Chart {
 
     /** Creates the required Secrets, and the same certificates as cert-manager would in {@code router} and {@code raft}. */
     static void createSecrets(ApiServer api, Path directory) throws Exception {
-        List<String> hosts = IntStream.range(0, 5)
-                .mapToObj(pod -> "chat-peerlink-" + pod + "." + Pods.DOMAIN)
+        List<String> hosts = Stream.of("0", "1", "2", "3", "4", "listener-0", "listener-1")
+                .map(pod -> "chat-peerlink-" + pod + "." + Pods.DOMAIN)
                 .toList();
         Path tls = ClusterCertificates.create(directory.resolve("tls")).issue(hosts, Duration.ofDays(90), false);
         api.kubectl("", "create", "secret", "generic", "tls", "--from-file=" + tls)

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Renders the Helm chart without a cluster. */
 final class ChartTest {
@@ -73,8 +74,49 @@ final class ChartTest {
                 .doesNotContain("10001");
     }
 
+    @Test
+    void theUpgradeHookTriesAVoterAndAListener() throws Exception {
+        String values = "listeners=2,memory=2Gi,listenerMemory=4Gi,listenerResources.limits.memory=6Gi";
+        String[] pods = Chart.run(
+                        directory, "template", "--is-upgrade", "-s", "templates/config-check.yaml", "--set", values)
+                .assertStatus(0)
+                .output()
+                .split("kind: Pod\n", -1);
+
+        assertThat(pods).hasSize(3);
+        assertThat(pods[1])
+                .contains("name: chat-peerlink-config-check", "value: \"chat-peerlink-2\"", "value: \"2Gi\"");
+        assertThat(pods[2])
+                .contains(
+                        "name: chat-peerlink-listener-config-check",
+                        "value: \"chat-peerlink-listener-1\"",
+                        "value: \"4Gi\"",
+                        "limits: {\"memory\":\"6Gi\"}");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "memory=2048m",
+                "memory=3 GB,resources.limits.memory=3G",
+                "memory=3g,resources.limits.memory=3.5Gi",
+                "memory=3Gi,resources.limits.memory=4294967296",
+                "memory=8Gi,resources.limits=null"
+            })
+    void acceptsMemoryWithinTheLimit(String values) throws Exception {
+        assertThat(Chart.run(directory, "template", "--set", values)
+                        .assertStatus(0)
+                        .output())
+                .contains("PEERLINK_MEMORY");
+    }
+
     @ParameterizedTest
     @CsvSource({
+        "memory=8Gi,memory is 8Gi and exceeds the limit of 2Gi in resources",
+        "'memory=3Gi,resources.limits.memory=3e9',exceeds the limit of 3e9",
+        "'listeners=1,listenerMemory=2049Mi',listenerMemory is 2049Mi and exceeds",
+        "memory=1Gi,from 1536Mi to 128Gi",
+        "listenerMemory=1.5Gi,listenerMemory",
         "replicas=2,replicas",
         "listeners=7,must not exceed 9",
         "tls.secretName=,set tls.secretName",

@@ -85,7 +85,7 @@ final class HelmChartIT {
                 "replicas=3",
                 "state=maintenance,updateStrategy=OnDelete,tls.raftSecretName=raft",
                 "listeners=2",
-                "listeners=2,preferListeners=true,listenerMemory=4Gi",
+                "listeners=2,preferListeners=true,listenerMemory=4Gi,listenerResources.limits.memory=6Gi",
                 "replicas=5,antiAffinity.mode=preferred,service.type=LoadBalancer,backups.existingClaim=nfs")) {
             String yaml = Chart.run(directory, "template", "--is-upgrade", "--set", values, "--set-file", dashboard)
                     .assertStatus(0)
