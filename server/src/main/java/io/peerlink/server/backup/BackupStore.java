@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.DateTimeException;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -57,7 +58,21 @@ final class BackupStore {
         this.directory = directory;
         this.config = config;
         this.prefix = config.clusterId() + "-";
-        this.partial = directory.resolve(prefix + config.routerId() + ".partial");
+        this.partial = partialOf(config.routerId());
+    }
+
+    private Path partialOf(String routerId) {
+        return directory.resolve(prefix + routerId + ".partial");
+    }
+
+    /** Returns true if another router has changed its unfinished backup within this distance of the time. */
+    boolean isAnotherInProgress(Instant time, Duration distance) {
+        return config.routers().stream()
+                .map(router -> partialOf(router.id()))
+                .filter(other -> !other.equals(partial))
+                // This is 0 if the directory does not exist.
+                .map(other -> Instant.ofEpochMilli(other.toFile().lastModified()))
+                .anyMatch(changed -> Duration.between(changed, time).abs().compareTo(distance) < 0);
     }
 
     Listing list(long epoch) throws IOException {

@@ -32,6 +32,9 @@ public final class ScheduledBackups implements Runnable {
     private static final Duration STAGGER_MAX = Duration.ofMinutes(30);
 
     private static final int STAGGERS_PER_INTERVAL = 20;
+    /** Another router's unfinished backup counts as abandoned if it gains no file for this fraction of the interval. */
+    private static final int PATIENCES_PER_INTERVAL = 8;
+
     private static final Duration RETRY_MAX = Duration.ofMinutes(10);
     private static final Duration CLOCK_SKEW = Duration.ofMinutes(1);
 
@@ -96,6 +99,8 @@ public final class ScheduledBackups implements Runnable {
     }
 
     private void takeIfDue(long epoch, Instant now) throws IOException {
+        // Look before the listing, so that a backup that completes in between is not missed by both.
+        boolean inProgress = store.isAnotherInProgress(now, schedule.interval().dividedBy(PATIENCES_PER_INTERVAL));
         BackupStore.Listing listing = store.list(epoch);
         if (listing.foreign().size() > foreign) {
             LOGGER.warn(
@@ -110,7 +115,9 @@ public final class ScheduledBackups implements Runnable {
                 .filter(time -> time.isBefore(now.plus(CLOCK_SKEW)))
                 .findFirst();
         newest = last.orElse(null);
-        if (last.map(time -> isDue(time, now)).orElse(true) && source.current().getAsBoolean()) {
+        if (last.map(time -> isDue(time, now)).orElse(true)
+                && !inProgress
+                && source.current().getAsBoolean()) {
             take(epoch, now);
         }
     }

@@ -17,6 +17,7 @@ import io.peerlink.statemachine.snapshot.CheckpointFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -118,6 +119,37 @@ final class ScheduledBackupsTest {
         runAt("02T03:30", second);
 
         assertThat(entries()).containsExactlyInAnyOrder("acme-20300101T030000Z", "acme-20300102T033000Z");
+    }
+
+    private Path backupInProgress(String routerId, String changedAt) throws IOException {
+        return Files.setLastModifiedTime(
+                Files.createDirectory(backups.resolve("acme-" + routerId + ".partial")),
+                FileTime.from(Instant.parse("2030-01-" + changedAt + ":00Z")));
+    }
+
+    @Test
+    void aStandInWaitsForABackupInProgress() throws IOException {
+        Path partial = backupInProgress("n1", "01T03:00");
+        ScheduledBackups second = router("n2");
+        runAt("01T03:30", second);
+        runAt("01T05:00", second);
+        assertThat(entries()).containsExactly("acme-n1.partial");
+
+        Files.delete(partial);
+        runAt("01T05:01", second);
+        assertThat(entries()).containsExactly("acme-20300101T050100Z");
+    }
+
+    @Test
+    void aStandInIgnoresAnAbandonedBackupAndOneFromAWrongClock() throws IOException {
+        Path partial = backupInProgress("n1", "01T03:00");
+        runAt("01T06:00", router("n2"));
+        Files.delete(partial);
+        backupInProgress("n1", "30T03:00");
+        runAt("02T03:30", router("n2"));
+
+        assertThat(entries())
+                .containsExactlyInAnyOrder("acme-n1.partial", "acme-20300101T060000Z", "acme-20300102T033000Z");
     }
 
     @Test
