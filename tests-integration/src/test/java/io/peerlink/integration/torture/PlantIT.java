@@ -3,10 +3,12 @@ package io.peerlink.integration.torture;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.peerlink.integration.structure.Checkout;
+import io.peerlink.integration.torture.environment.Environment.Need;
 import io.peerlink.integration.torture.nemesis.FaultCatalogue;
 import io.peerlink.integration.torture.plant.Plant;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.parallel.Execution;
@@ -26,7 +28,7 @@ final class PlantIT {
 
     static Stream<String> plants() {
         return Plant.all(Checkout.root().resolve("tests-integration")).stream()
-                .filter(plant -> FaultCatalogue.needs(plant.faults()).isEmpty())
+                .filter(plant -> Set.of(Need.LINKS).containsAll(FaultCatalogue.needs(plant.faults())))
                 .filter(plant -> plant.like().isEmpty())
                 .map(Plant::name);
     }

@@ -12,8 +12,8 @@ final class Report {
     }
 
     void print(Trial trial) {
-        trial.failure().ifPresent(why -> out.println("the run did not end well: " + why));
-        if (!trial.missing().isEmpty()) {
+        trial.failure().ifPresent(why -> out.println("the run was aborted: " + why));
+        if (trial.failure().isEmpty() && !trial.missing().isEmpty()) {
             out.println("this run proves nothing, there were only " + String.join(", ", trial.missing()));
         }
         if (!trial.isGood()) {
@@ -40,6 +40,9 @@ final class Report {
             out.printf(
                     "VIOLATED %s, %d times, for example: %s%n",
                     violation.invariant(), violation.count(), violation.example());
+        }
+        if (!verdict.unchecked().isEmpty()) {
+            out.println("not checked, because the run did not finish: " + String.join(", ", verdict.unchecked()));
         }
     }
 }

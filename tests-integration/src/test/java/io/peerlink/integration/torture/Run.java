@@ -13,6 +13,7 @@ import io.peerlink.integration.torture.client.ClientSettings;
 import io.peerlink.integration.torture.client.JobProducer;
 import io.peerlink.integration.torture.client.OutboxWorkload;
 import io.peerlink.integration.torture.client.ReadProbe;
+import io.peerlink.integration.torture.client.ReadinessProbe;
 import io.peerlink.integration.torture.environment.Environment;
 import io.peerlink.integration.torture.history.Event;
 import io.peerlink.integration.torture.history.HistoryWriter;
@@ -31,10 +32,12 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 
 /**
  * One run, which produces the history files for the checker. It starts the processes, injects faults, heals them, waits for quiescence and
@@ -87,7 +90,7 @@ final class Run implements AutoCloseable {
         clients = new ClientProcesses(
                 settings, ground.clientPrefix(), Rules.jvmOption(planted(plan, Plant.Place.CLIENT)), history);
         proxies = new Proxies(ground, cluster, directory.resolve("proxies.log"), plan.seed());
-        stage = new Stage(cluster, clients, ground, proxies);
+        stage = new Stage(cluster, clients, ground, proxies, new HashSet<>());
         onExit = new Thread(this::killAll, "kill-all");
         Runtime.getRuntime().addShutdownHook(onExit);
     }
@@ -124,28 +127,41 @@ final class Run implements AutoCloseable {
 
     /** Performs the run. If it throws, the history files cover everything up to the failure. */
     void perform() {
+        history.append(Event.of(Kind.RUN_BEGAN, Op.NONE, -1, 0, 0));
         plan.history()
                 .ifPresent(kept -> history.append(
                         Event.of(Kind.RETENTION, Op.NONE, -1, 0, 0).extra(kept.toNanos())));
         proxies.start();
+        cluster.start();
         stage.restoreCluster();
         try (JobProducer producer = plan.cast().hasQueue() ? new JobProducer(settings, history) : null;
                 OutboxWorkload outbox =
                         plan.hasOutbox() ? new OutboxWorkload(settings, history, endpoint, plan.purges()) : null;
-                ReadProbe probe = plan.probesReads() ? new ReadProbe(settings, history) : null) {
-            play(Optional.ofNullable(producer), Optional.ofNullable(outbox), Optional.ofNullable(probe));
+                ReadProbe probe = plan.probesReads() ? new ReadProbe(settings, history) : null;
+                ReadinessProbe readiness = plan.probesReadiness()
+                        ? new ReadinessProbe(settings, history, cluster.routers(), proxies::disturbsClients)
+                        : null) {
+            play(
+                    Optional.ofNullable(producer),
+                    Optional.ofNullable(outbox),
+                    Optional.ofNullable(probe),
+                    () -> readiness != null && readiness.hasSuspect());
         } finally {
             noteEnded();
         }
     }
 
-    private void play(Optional<JobProducer> producer, Optional<OutboxWorkload> outbox, Optional<ReadProbe> probe) {
+    private void play(
+            Optional<JobProducer> producer,
+            Optional<OutboxWorkload> outbox,
+            Optional<ReadProbe> probe,
+            BooleanSupplier hasSuspect) {
         clients.start();
         clients.send("go");
         producer.ifPresent(JobProducer::start);
         outbox.ifPresent(OutboxWorkload::start);
         probe.ifPresent(ReadProbe::start);
-        new Nemesis(stage, FaultCatalogue.named(plan.faults()), plan.seed(), history)
+        new Nemesis(stage, FaultCatalogue.named(plan.faults()), plan.seed(), history, hasSuspect)
                 .injectFaults(plan.time(), this::checkSoFar);
         stage.checkAlive();
         if (plan.plant().isEmpty()) {
@@ -162,6 +178,7 @@ final class Run implements AutoCloseable {
         clients.send("quiet");
         clients.send("stored");
         noteDigests();
+        history.append(Event.of(Kind.RUN_FINISHED, Op.NONE, -1, 0, 0));
         stage.checkAlive();
     }
 
@@ -179,23 +196,7 @@ final class Run implements AutoCloseable {
                 .map(bug -> verdict.violates(bug.invariant()))
                 .orElse(!verdict.violations().isEmpty());
         if (stop) {
-            throw new Violated(verdict);
-        }
-    }
-
-    /** Thrown when an invariant is violated before the end of the run. */
-    static final class Violated extends RuntimeException {
-        private static final long serialVersionUID = 1L;
-
-        private final transient Verdict verdict;
-
-        private Violated(Verdict verdict) {
-            super(verdict.toString());
-            this.verdict = verdict;
-        }
-
-        Verdict verdict() {
-            return verdict;
+            throw new IllegalStateException("an invariant is violated");
         }
     }
 
@@ -204,10 +205,14 @@ final class Run implements AutoCloseable {
         long deadline = System.nanoTime() + QUIET_LIMIT.toNanos();
         int calmRounds = 0;
         while (calmRounds < 2) {
-            if (System.nanoTime() > deadline) {
+            long busy = clients.send("quiesce");
+            calmRounds = busy == 0 ? calmRounds + 1 : 0;
+            if (busy > 0 && System.nanoTime() > deadline) {
+                history.append(Event.of(Kind.UNSETTLED, Op.NONE, -1, 0, 0)
+                        .other((int) busy)
+                        .number(QUIET_LIMIT.toSeconds()));
                 throw new Waiting.WaitTimeoutException("all cursors are at the head", QUIET_LIMIT);
             }
-            calmRounds = clients.send("quiesce") == 0 ? calmRounds + 1 : 0;
         }
     }
 
@@ -237,15 +242,11 @@ final class Run implements AutoCloseable {
     }
 
     private OperatorToken operatorToken() {
-        List<RouterInfo> answers = new ArrayList<>();
-        Waiting.until(
+        RouterInfo info = Waiting.value(
                 "a router tells the cluster's id",
                 DIGEST_LIMIT,
-                () -> cluster.leader()
-                        .flatMap(leader -> cluster.info(leader, false))
-                        .map(answers::add)
-                        .isPresent());
-        return OperatorToken.create(Members.OPERATOR, answers.get(0).clusterId(), Duration.ofHours(1));
+                () -> cluster.leader().flatMap(leader -> cluster.info(leader, false)));
+        return OperatorToken.create(Members.OPERATOR, info.clusterId(), Duration.ofHours(1));
     }
 
     /** Polls the routers until all report a digest at the same log index. Ticks keep advancing the log. */
@@ -271,13 +272,14 @@ final class Run implements AutoCloseable {
         }
     }
 
-    /** Records the exit status of each router that stopped by itself. */
+    /** Records the exit status of each router that is not running. */
     private void noteEnded() {
         for (LocalRouter router : cluster.routers()) {
             if (!router.isRunning()) {
                 history.append(Event.of(Kind.ENDED, Op.NONE, -1, 0, 0)
                         .other(Integer.parseInt(router.id().substring(1)))
-                        .code(router.exitStatus()));
+                        .code(router.exitStatus())
+                        .extra(stage.mayHalt().contains(router) ? 1 : 0));
             }
         }
     }

@@ -49,7 +49,7 @@ record RunPlan(
                 3,
                 0,
                 new ClientSettings.Cast(3, 4, 3, true),
-                20,
+                suitablePaceMs(3),
                 Optional.empty(),
                 FaultCatalogue.names(),
                 Optional.empty());
@@ -71,6 +71,15 @@ record RunPlan(
                 Optional.of(bug));
     }
 
+    /**
+     * Returns a pause that leaves this machine the time to restart routers and to send checkpoints. Each router applies every request and
+     * also takes its own share of the processors, so the pause grows with the square of the routers per processor.
+     */
+    static int suitablePaceMs(int routers) {
+        double perProcessor = (double) routers / Runtime.getRuntime().availableProcessors();
+        return (int) Math.max(20, 10 * Math.ceil(11 * perProcessor * perProcessor));
+    }
+
     private static Path scratch(Path checkout) {
         return checkout.resolve("tests-integration/target/torture");
     }
@@ -83,6 +92,11 @@ record RunPlan(
     /** Returns whether the run checks that reads are linearizable. The probe's messages would absorb hits of a planted bug. */
     boolean probesReads() {
         return plant.isEmpty();
+    }
+
+    /** Returns whether the run checks that ready routers complete read barriers. */
+    boolean probesReadiness() {
+        return plant.map(bug -> bug.invariant().equals("I35")).orElse(true);
     }
 
     /** Returns whether the routers purge their files after each erasure. A short run would spend too much of its time on that. */

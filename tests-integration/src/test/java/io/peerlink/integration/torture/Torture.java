@@ -48,7 +48,10 @@ public final class Torture implements Callable<Integer> {
     @Option(names = "--groups", description = "groups (default 3)")
     private @Nullable Integer groups;
 
-    @Option(names = "--pace-ms", description = "shortest pause between a peer's requests (default 20; 10 with a plant)")
+    @Option(
+            names = "--pace-ms",
+            description =
+                    "shortest pause between a peer's requests (default: 20 or more, by the routers per processor; 10 with a plant)")
     private @Nullable Integer paceMs;
 
     @Option(names = "--history-seconds", description = "retention.history, so that the routers trim during the run")
@@ -104,7 +107,7 @@ public final class Torture implements Callable<Integer> {
         if (check != null) {
             Verdict verdict = Checker.check(check);
             report.print(verdict);
-            return verdict.violations().isEmpty() ? 0 : 1;
+            return verdict.violations().isEmpty() && verdict.unchecked().isEmpty() ? 0 : 1;
         }
         if (bench != null) {
             return SyntheticHistory.bench(module().resolve("target/torture/bench"), bench) ? 0 : 1;
@@ -131,6 +134,7 @@ public final class Torture implements Callable<Integer> {
         RunPlan usual = bug.map(found -> RunPlan.planted(checkout, found, found.patience(), seed))
                 .orElseGet(() -> RunPlan.unplanted(checkout, seed));
         ClientSettings.Cast cast = usual.cast();
+        int routers = (nodes != null ? nodes : usual.routers()) + listeners;
         return new RunPlan(
                 usual.home(),
                 usual.directory(),
@@ -138,14 +142,14 @@ public final class Torture implements Callable<Integer> {
                         ? Duration.ofSeconds(seconds)
                         : minutes != null ? Duration.ofMinutes(minutes) : usual.time(),
                 seed,
-                (nodes != null ? nodes : usual.routers()) + listeners,
+                routers,
                 listeners,
                 new ClientSettings.Cast(
                         clients != null ? clients : cast.clients(),
                         peers != null ? peers : cast.peersPerClient(),
                         groups != null ? groups : cast.groups(),
                         cast.hasQueue()),
-                paceMs != null ? paceMs : usual.paceMs(),
+                paceMs != null ? paceMs : bug.isPresent() ? usual.paceMs() : RunPlan.suitablePaceMs(routers),
                 historySeconds != null ? Optional.of(Duration.ofSeconds(historySeconds)) : usual.history(),
                 faults != null
                         ? faults.stream().filter(name -> !name.equals("none")).toList()

@@ -31,9 +31,6 @@ record Trial(RunPlan plan, Verdict verdict, Optional<String> failure) {
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
-        } catch (Run.Violated e) {
-            // The end-of-run checks do not apply to a run that was stopped early.
-            return new Trial(plan, e.verdict(), Optional.of("stopped, since a promise was broken"));
         } catch (RuntimeException e) {
             failure = Optional.of(e.toString());
         }

@@ -17,6 +17,11 @@ final class AgreedOrder extends Invariant {
     }
 
     @Override
+    boolean needsFinishedRun() {
+        return true;
+    }
+
+    @Override
     void on(Event event, Ledger before) {
         Sent message = switch (event.kind()) {
             case PRESENT, STORED -> before.sent(event);

@@ -52,11 +52,13 @@ public final class Checker {
             new PunctualSchedules(),
             new DecisiveCancellations(),
             new CompleteErasures(),
-            new WebhookDeliveries());
+            new WebhookDeliveries(),
+            new TruthfulReadiness(),
+            new ContainedFaults());
 
     private Checker() {}
 
-    /** Checks the histories of a finished run. */
+    /** Checks the histories of a run that has finished or was aborted. */
     public static Verdict check(Path directory) {
         return reading(directory, Long.MAX_VALUE).conclude();
     }
@@ -147,17 +149,24 @@ public final class Checker {
 
     private Verdict conclude() {
         ledger.complete();
-        invariants.forEach(invariant -> invariant.atEnd(ledger));
+        invariants.stream().filter(this::isDecidable).forEach(invariant -> invariant.atEnd(ledger));
         return verdict();
+    }
+
+    private boolean isDecidable(Invariant invariant) {
+        return !ledger.isUnfinished() || !invariant.needsFinishedRun();
     }
 
     private Verdict verdict() {
         List<Verdict.Violation> violations = new ArrayList<>();
+        List<String> unchecked = new ArrayList<>();
         Map<Invariant.Column, Long> columns = new EnumMap<>(Invariant.Column.class);
         for (Invariant invariant : invariants) {
             columns.merge(invariant.column(), invariant.violations(), Long::sum);
             if (invariant.violations() > 0) {
                 violations.add(new Verdict.Violation(invariant.name(), invariant.violations(), invariant.example()));
+            } else if (!isDecidable(invariant)) {
+                unchecked.add(invariant.name());
             }
         }
         String line = String.format(
@@ -181,6 +190,7 @@ public final class Checker {
                 jobs,
                 outbox,
                 violations,
-                line);
+                unchecked,
+                ledger.isUnfinished() ? "aborted; until then: " + line : line);
     }
 }

@@ -7,10 +7,13 @@ import io.peerlink.client.Receipt;
 import io.peerlink.integration.torture.history.Codes;
 import io.peerlink.integration.torture.history.Event;
 import io.peerlink.integration.torture.history.HistoryWriter;
+import io.peerlink.integration.torture.history.JobEvents;
 import io.peerlink.integration.torture.history.Kind;
 import io.peerlink.integration.torture.history.Names;
 import io.peerlink.integration.torture.history.Op;
 import io.peerlink.integration.torture.history.Protocol;
+import io.peerlink.integration.torture.history.ReadinessEvents;
+import io.peerlink.integration.torture.history.ReadinessEvents.Answer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -239,7 +242,7 @@ final class CheckerTest {
                         "WebSocket: 0 requests accepted, 2 messages received, 0 of both through a follower, by router {3=2}",
                         "HTTP: 2 requests accepted, 0 messages received, 1 of both through a follower,"
                                 + " by router {1=1, 2=1}, 0 idempotency keys repeated",
-                        "reads checked, by router {}");
+                        "reads checked, by router {}; readiness checks confirmed, by router {}");
     }
 
     @Test
@@ -253,6 +256,7 @@ final class CheckerTest {
                         "0 HTTP operations through a follower (of at least 20)",
                         "0 gRPC operations on router 3 (of at least 1)",
                         "0 reads checked on router 2 (of at least 1)",
+                        "0 readiness checks confirmed on router 2 (of at least 1)",
                         "0 idempotency keys repeated (of at least 1)");
         assertThat(traffic.missing(1, false)).isNotEmpty().noneMatch(line -> line.contains("follower"));
     }
@@ -355,6 +359,84 @@ final class CheckerTest {
         add(event(Kind.DIGEST, 0).other(1).number(9).hash(1));
         add(event(Kind.DIGEST, 0).other(2).number(9).hash(2));
         assertViolated("I15");
+    }
+
+    /** Begins a run, and leaves a send, a job and a webhook post unfinished. */
+    private void beginWork() {
+        add(event(Kind.RUN_BEGAN, 0));
+        attached(1, 1, 1, 0);
+        invoke(1);
+        add(JobEvents.sent(1));
+        add(event(Kind.WEBHOOK_SENT, 0).place(1));
+    }
+
+    @Test
+    void unfinishedWorkViolatesNothingInAnAbortedRun() {
+        beginWork();
+        Verdict verdict = Checker.check(events);
+        assertThat(verdict.violations()).isEmpty();
+        assertThat(verdict.unchecked()).contains("I18 liveness", "I22 jobs end once", "I28 webhook deliveries");
+        assertThat(verdict.line()).startsWith("aborted");
+    }
+
+    @Test
+    void theSameWorkViolatesInvariantsInAFinishedRun() {
+        beginWork();
+        add(event(Kind.RUN_FINISHED, 0));
+        Verdict verdict = Checker.check(events);
+        assertThat(List.of("I18", "I22", "I28")).allMatch(verdict::violates);
+        assertThat(verdict.unchecked()).isEmpty();
+    }
+
+    @Test
+    void anAbortedRunStillReportsWhatWentWrong() {
+        beginWork();
+        receipt(Receipt.Kind.FAILED, 1, 1);
+        add(event(Kind.UNSETTLED, 0).other(2).number(90));
+        Verdict verdict = Checker.check(events);
+        assertThat(List.of("I9", "I18")).allMatch(verdict::violates);
+        assertThat(verdict.unchecked()).doesNotContain("I18 liveness");
+    }
+
+    private void checked(int router, Answer answer, int times) {
+        for (int i = 0; i < times; i++) {
+            add(ReadinessEvents.checked(router, answer));
+        }
+    }
+
+    @Test
+    void detectsALeaderThatStaysReadyWithoutABarrier() {
+        checked(1, Answer.READY_LEADER, TruthfulReadiness.LEADER_PASSES_MAX);
+        add(ReadinessEvents.barrierPassed(2));
+        checked(1, Answer.READY_LEADER, 1);
+        assertViolated("I35");
+    }
+
+    @Test
+    void detectsAFollowerThatStaysReadyWithoutABarrier() {
+        checked(1, Answer.READY_FOLLOWER, TruthfulReadiness.PASSES_MAX + 1);
+        assertViolated("I35");
+    }
+
+    @Test
+    void aBarrierOrAFailedCheckRestartsTheCount() {
+        checked(1, Answer.READY_LEADER, TruthfulReadiness.LEADER_PASSES_MAX);
+        add(ReadinessEvents.barrierPassed(1));
+        for (Answer interruption : List.of(Answer.UNREADY, Answer.NONE, Answer.UNREADY)) {
+            checked(1, Answer.READY_FOLLOWER, TruthfulReadiness.PASSES_MAX - 1);
+            checked(1, Answer.READY_LEADER, 1);
+            checked(1, interruption, 1);
+        }
+        assertThat(verdict().violations()).isEmpty();
+    }
+
+    @Test
+    void detectsARouterThatExitedWithoutBeingTheVictim() {
+        add(event(Kind.ENDED, 0).other(1).code(74).extra(1));
+        add(event(Kind.ENDED, 0).other(2).code(137));
+        assertThat(Checker.check(events).violations()).isEmpty();
+        add(event(Kind.ENDED, 0).other(3).code(70));
+        assertViolated("I36");
     }
 
     @Test

@@ -18,6 +18,11 @@ final class CompleteErasures extends Invariant {
     }
 
     @Override
+    boolean needsFinishedRun() {
+        return true;
+    }
+
+    @Override
     void on(Event event, Ledger before) {
         if (event.kind() == Kind.ERASURE_ACCEPTED) {
             accepted.add(event);

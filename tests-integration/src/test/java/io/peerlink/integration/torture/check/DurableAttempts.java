@@ -12,6 +12,11 @@ final class DurableAttempts extends Invariant {
     }
 
     @Override
+    boolean needsFinishedRun() {
+        return true;
+    }
+
+    @Override
     void on(Event event, Ledger before) {
         if (event.kind() == Kind.JOB_STARTED && (event.number() < 1 || event.number() > JobEvents.ATTEMPTS_MAX)) {
             violated(() -> JobRecords.describe(event) + " is outside 1 to " + JobEvents.ATTEMPTS_MAX);

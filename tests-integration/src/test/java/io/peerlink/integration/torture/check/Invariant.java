@@ -56,4 +56,9 @@ abstract class Invariant {
     void on(Event event, Ledger before) {}
 
     void atEnd(Ledger ledger) {}
+
+    /** Returns true if the verdict depends on work that only a finished run completes. An aborted run then skips {@link #atEnd}. */
+    boolean needsFinishedRun() {
+        return false;
+    }
 }

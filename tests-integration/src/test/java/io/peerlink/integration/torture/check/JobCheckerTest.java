@@ -91,8 +91,8 @@ final class JobCheckerTest {
         assertViolates();
         assertThat(Checker.check(events).jobs())
                 .hasToString(
-                        "queue: 1 jobs acknowledged, 1 confirmed, 0 failed, 0 expired, 0 cancelled, 2 attempts started,"
-                                + " 1 leases timed out, 1 results did not count");
+                        "queue: 1 jobs acknowledged, 1 confirmed, 0 failed, 0 expired, 0 cancelled, 2 attempts started"
+                                + " (0 over HTTP), 1 leases timed out, 1 results did not count");
     }
 
     @Test
@@ -296,7 +296,10 @@ final class JobCheckerTest {
     @Test
     void aRunWithoutJobsLacksCoverage() {
         assertThat(Checker.check(List.of()).jobs().missing())
-                .contains("0 jobs acknowledged (of at least 20)", "0 jobs expired (of at least 1)");
+                .contains(
+                        "0 jobs acknowledged (of at least 20)",
+                        "0 jobs expired (of at least 1)",
+                        "0 attempts started over HTTP (of at least 1)");
     }
 
     @Test

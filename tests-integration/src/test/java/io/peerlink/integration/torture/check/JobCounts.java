@@ -17,6 +17,7 @@ public final class JobCounts {
     private final Map<State, Long> states = new EnumMap<>(State.class);
     private long acknowledged;
     private long started;
+    private long startedOverHttp;
     private long timedOut;
     private long notCounted;
     private long trimmed;
@@ -26,7 +27,10 @@ public final class JobCounts {
     void on(Event event) {
         switch (event.kind()) {
             case JOB_SENT -> acknowledged++;
-            case JOB_STARTED -> started++;
+            case JOB_STARTED -> {
+                started++;
+                startedOverHttp += event.other() >= JobEvents.FIRST_HTTP_WORKER ? 1 : 0;
+            }
             case JOB_SETTLED -> notCounted += JobEvents.settlement(event) == Settlement.LEASE_LOST ? 1 : 0;
             case JOB_ATTEMPT -> timedOut += JobEvents.result(event) == Result.TIMED_OUT ? 1 : 0;
             case JOB_STATUS -> states.merge(JobEvents.state(event), 1L, Long::sum);
@@ -43,6 +47,8 @@ public final class JobCounts {
     public List<String> missing() {
         List<String> missing = new ArrayList<>();
         Traffic.require(missing, acknowledged, "jobs acknowledged", JOBS_MIN);
+        Traffic.require(missing, started - startedOverHttp, "attempts started over gRPC", 1);
+        Traffic.require(missing, startedOverHttp, "attempts started over HTTP", 1);
         Traffic.require(missing, count(State.CONFIRMED) + trimmed, "jobs confirmed", 1);
         Traffic.require(missing, count(State.DEAD), "jobs failed", 1);
         Traffic.require(missing, count(State.EXPIRED) + trimmed, "jobs expired", 1);
@@ -55,6 +61,7 @@ public final class JobCounts {
                 + (count(State.DEAD) + count(State.FAILED)) + " failed, " + count(State.EXPIRED) + " expired, "
                 + count(State.CANCELLED) + " cancelled, "
                 + (trimmed == 0 ? "" : trimmed + " trimmed, ") + started
-                + " attempts started, " + timedOut + " leases timed out, " + notCounted + " results did not count";
+                + " attempts started (" + startedOverHttp + " over HTTP), " + timedOut + " leases timed out, "
+                + notCounted + " results did not count";
     }
 }

@@ -18,6 +18,11 @@ final class JobsEndOnce extends Invariant {
     }
 
     @Override
+    boolean needsFinishedRun() {
+        return true;
+    }
+
+    @Override
     void on(Event event, Ledger before) {
         if (event.kind() == Kind.JOB_RECEIPT && !before.job(event).receipts.isEmpty()) {
             violated(() -> before.job(event) + " has a second receipt");

@@ -30,6 +30,7 @@ final class Ledger {
     private long endNanos;
     private long retentionNanos;
     private boolean historyRead;
+    private boolean unfinished;
 
     /** Packs a request's identity into a key. A run's request and session numbers stay far below the limits of this packing. */
     static long key(int peer, int life, long number) {
@@ -53,6 +54,8 @@ final class Ledger {
             case JOB_SENT, JOB_STARTED, JOB_SETTLED, JOB_RECEIPT, JOB_ATTEMPT, JOB_STATUS, JOB_TRIMMED ->
                 job(event).add(event);
             case RETENTION -> retentionNanos = event.extra();
+            case RUN_BEGAN -> unfinished = true;
+            case RUN_FINISHED -> unfinished = false;
             case STORED -> {
                 historyRead = true;
                 Sent message = sent(event);
@@ -197,6 +200,11 @@ final class Ledger {
     /** Whether the stored history was read after the run. */
     boolean historyRead() {
         return historyRead;
+    }
+
+    /** Returns true if the run is still in progress, or was aborted. */
+    boolean isUnfinished() {
+        return unfinished;
     }
 
     /** Returns true if the run has a retention so short that the routers trim messages. */

@@ -17,11 +17,19 @@ final class Liveness extends Invariant {
     }
 
     @Override
+    boolean needsFinishedRun() {
+        return true;
+    }
+
+    @Override
     void on(Event event, Ledger before) {
         switch (event.kind()) {
             case ATTACHED, ROUTE -> seen.set(event.peer());
             case QUIET -> quiet.set(event.peer());
             case CLIENT_GONE -> killed.computeIfAbsent(event.client(), () -> new long[1])[0] = event.nanos();
+            case UNSETTLED ->
+                violated(() -> event.other() + " peers had not reached the end of their inbox " + event.number()
+                        + " s after the last fault");
             default -> {}
         }
         if (event.kind() == Kind.OK && event.op() == Op.SEND && before.request(event) == null) {

@@ -16,6 +16,11 @@ final class OrderedKeys extends Invariant {
     }
 
     @Override
+    boolean needsFinishedRun() {
+        return true;
+    }
+
+    @Override
     void atEnd(Ledger ledger) {
         Map<Long, Long> endedMs = new HashMap<>();
         Map<Long, Long> heldNanos = new HashMap<>();

@@ -43,6 +43,11 @@ final class PunctualSchedules extends Invariant {
     }
 
     @Override
+    boolean needsFinishedRun() {
+        return true;
+    }
+
+    @Override
     void on(Event event, Ledger before) {
         switch (event.kind()) {
             case SCHEDULE_INVOKED -> byMessage.put(event.number(), new Scheduled(event));

@@ -16,6 +16,11 @@ final class ReceiptsComplete extends Invariant {
     }
 
     @Override
+    boolean needsFinishedRun() {
+        return true;
+    }
+
+    @Override
     void on(Event event, Ledger before) {
         settled |= event.kind() == Kind.QUIET;
     }

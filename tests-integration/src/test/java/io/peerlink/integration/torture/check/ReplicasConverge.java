@@ -16,6 +16,11 @@ final class ReplicasConverge extends Invariant {
     }
 
     @Override
+    boolean needsFinishedRun() {
+        return true;
+    }
+
+    @Override
     void on(Event event, Ledger before) {
         if (event.kind() == Kind.ENDED && event.code() == EXIT_DIVERGED) {
             violated(() -> "n" + event.other() + " stopped: its state was not that of any majority");

@@ -10,13 +10,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Counts the accepted requests and the received messages of each protocol, by router and role, and the read probe's queries. */
+/** Counts the accepted requests and the received messages of each protocol, by router and role, and the probes' queries. */
 public final class Traffic {
     private static final int OPERATIONS_MIN = 20;
 
     private final Map<Integer, Event> routes = new HashMap<>();
     private final Map<Protocol, Counts> counts = new EnumMap<>(Protocol.class);
     private final Map<Integer, Long> reads = new TreeMap<>();
+    private final Map<Integer, Long> barriers = new TreeMap<>();
     private long repeatedKeys;
 
     private static final class Counts {
@@ -33,6 +34,7 @@ public final class Traffic {
             case ROUTE -> routes.put(event.peer(), event);
             case REPEATED -> repeatedKeys++;
             case PROBE_ANSWERED -> reads.merge(event.other(), 1L, Long::sum);
+            case BARRIER_PASSED -> barriers.merge(event.other(), 1L, Long::sum);
             case OK, PRESENT -> count(event);
             default -> {}
         }
@@ -77,6 +79,7 @@ public final class Traffic {
         require(missing, repeatedKeys, "idempotency keys repeated", 1);
         if (probesReads) {
             requireOnEach(missing, reads, "reads checked", routers);
+            requireOnEach(missing, barriers, "readiness checks confirmed", routers);
         }
         return missing;
     }
@@ -104,7 +107,7 @@ public final class Traffic {
                     + ", " + own.throughFollower + " of both through a follower, by router " + own.byRouter
                     + (protocol == Protocol.HTTP ? ", " + repeatedKeys + " idempotency keys repeated" : ""));
         }
-        lines.add("reads checked, by router " + reads);
+        lines.add("reads checked, by router " + reads + "; readiness checks confirmed, by router " + barriers);
         return String.join(System.lineSeparator(), lines);
     }
 }

@@ -13,6 +13,7 @@ import java.util.List;
  * @param jobs the queue's counts
  * @param outbox the counts of schedules, cancellations and erasures
  * @param violations one for each invariant that does not hold
+ * @param unchecked the invariants that an aborted run can neither confirm nor refute
  * @param line the summary that the run prints last
  */
 public record Verdict(
@@ -24,10 +25,12 @@ public record Verdict(
         JobCounts jobs,
         OutboxCounts outbox,
         List<Violation> violations,
+        List<String> unchecked,
         String line) {
     public Verdict {
         missing = List.copyOf(missing);
         violations = List.copyOf(violations);
+        unchecked = List.copyOf(unchecked);
     }
 
     /** Returns true if the invariant with this number, such as {@code I3}, is violated. */

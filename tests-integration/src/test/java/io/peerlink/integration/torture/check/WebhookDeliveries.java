@@ -27,6 +27,11 @@ final class WebhookDeliveries extends Invariant {
     }
 
     @Override
+    boolean needsFinishedRun() {
+        return true;
+    }
+
+    @Override
     void on(Event event, Ledger before) {
         switch (event.kind()) {
             case WEBHOOK_SENT -> sent.add(event);

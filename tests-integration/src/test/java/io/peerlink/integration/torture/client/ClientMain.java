@@ -63,7 +63,9 @@ public final class ClientMain implements Runnable {
     private final Life.SlowDown slowDown = new Life.SlowDown();
     private final List<Performance> performances = new ArrayList<>();
     private Optional<Attacker> attacker = Optional.empty();
+    private final JobHold hold = new JobHold();
     private Optional<JobWorker> worker = Optional.empty();
+    private Optional<HttpJobWorker> httpWorker = Optional.empty();
 
     public static void main(String[] arguments) {
         System.exit(new picocli.CommandLine(new ClientMain()).execute(arguments));
@@ -86,9 +88,11 @@ public final class ClientMain implements Runnable {
         for (int i = 0; i < peers; i++) {
             performances.add(performance(settings, past, history, roles, number * peers + i));
         }
-        worker = hasQueue ? Optional.of(new JobWorker(settings, history)) : Optional.empty();
+        worker = hasQueue ? Optional.of(new JobWorker(settings, history, hold)) : Optional.empty();
+        httpWorker = hasQueue ? Optional.of(new HttpJobWorker(settings, history, hold)) : Optional.empty();
         Optional<CompletableFuture<Void>> joined = worker.map(JobWorker::join);
         performances.parallelStream().forEach(each -> each.enter(past.isReborn()));
+        httpWorker.ifPresent(each -> each.enter(past.isReborn()));
         joined.ifPresent(CompletableFuture::join);
         if (number == 0 && !past.isReborn()) {
             attacker = Optional.of(new Attacker(settings, new Chronicle(history::append, number, Names.ATTACKER)));
@@ -141,11 +145,15 @@ public final class ClientMain implements Runnable {
                 performances.forEach(Performance::start);
                 attacker.ifPresent(Attacker::start);
                 worker.ifPresent(JobWorker::start);
+                httpWorker.ifPresent(HttpJobWorker::start);
             }
             case "hold-job" -> {
-                return worker.isPresent() && worker.get().holdJob() ? 1 : 0;
+                return hasQueue && hold.awaitJob() ? 1 : 0;
             }
-            case "stop-work" -> worker.ifPresent(JobWorker::stop);
+            case "stop-work" -> {
+                worker.ifPresent(JobWorker::stop);
+                httpWorker.ifPresent(HttpJobWorker::stop);
+            }
             case "slow" -> slowDown.set(value);
             case "storm" -> {
                 return storm();

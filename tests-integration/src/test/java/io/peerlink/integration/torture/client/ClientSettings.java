@@ -34,7 +34,7 @@ public record ClientSettings(
      * The numbers of participants.
      *
      * @param clients the number of client processes
-     * @param hasQueue whether the run has a queue, with a worker in each process
+     * @param hasQueue whether the run has a queue, with two workers in each process
      */
     public record Cast(int clients, int peersPerClient, int groups, boolean hasQueue) {
         public int peers() {

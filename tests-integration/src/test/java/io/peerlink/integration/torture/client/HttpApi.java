@@ -108,6 +108,10 @@ final class HttpApi {
         }
     }
 
+    String token() {
+        return token;
+    }
+
     void useToken(String secret) {
         token = secret;
     }

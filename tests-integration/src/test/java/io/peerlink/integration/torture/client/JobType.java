@@ -1,6 +1,7 @@
 package io.peerlink.integration.torture.client;
 
 import io.peerlink.client.JobStatus.Result;
+import java.time.Duration;
 
 /** The behaviour that a job requests from its worker. The job's body is the name of the type. */
 enum JobType {
@@ -14,6 +15,9 @@ enum JobType {
     URGENT,
     /** Has a short time to live, and requests a retry delay that ends after the job has expired. */
     EXPIRES;
+
+    /** The retry delay of {@link #EXPIRES}. */
+    static final Duration LATE_RETRY = JobProducer.SHORT_TTL.multipliedBy(2);
 
     /** Returns the type of the producer's nth job. Any 20 consecutive jobs include every type. */
     static JobType of(long turn) {

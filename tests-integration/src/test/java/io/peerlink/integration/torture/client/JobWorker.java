@@ -14,31 +14,25 @@ import io.peerlink.integration.torture.history.HistoryWriter;
 import io.peerlink.integration.torture.history.JobEvents;
 import io.peerlink.integration.torture.history.JobEvents.Settlement;
 import io.peerlink.integration.torture.history.Names;
-import java.time.Duration;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** The worker of one client process. It records each attempt that it starts, and whether the result counted. */
+/** A client process's worker on the Java SDK. It records each attempt that it starts, and whether the result counted. */
 final class JobWorker implements ErrorListener {
     private static final int CONCURRENCY = 2;
-    private static final Duration LONG_JOB = TortureQueue.LEASE.plusSeconds(1);
-    /** Long enough for the nemesis to signal the process. */
-    private static final Duration HELD_JOB = Duration.ofSeconds(1);
-
-    private static final Duration HOLD_WAIT = Duration.ofSeconds(3);
 
     private final int number;
     private final HistoryWriter history;
     private final WorkQueue queue;
-    private final SynchronousQueue<Job> held = new SynchronousQueue<>();
+    private final JobHold hold;
     private final Queue<CompletableFuture<?>> records = new ConcurrentLinkedQueue<>();
     private @Nullable Worker worker;
 
-    JobWorker(ClientSettings settings, HistoryWriter history) {
+    JobWorker(ClientSettings settings, HistoryWriter history, JobHold hold) {
+        this.hold = hold;
         this.number = settings.client();
         this.history = history;
         this.queue = TortureQueue.client(settings, Names.worker(number))
@@ -60,11 +54,6 @@ final class JobWorker implements ErrorListener {
         return number % 2 == 1;
     }
 
-    /** Waits for the next job that will succeed, and keeps it running for a moment. Returns false if none arrives in time. */
-    boolean holdJob() throws InterruptedException {
-        return held.poll(HOLD_WAIT.toMillis(), TimeUnit.MILLISECONDS) != null;
-    }
-
     /** Returns when every result is recorded. Throws if an error had stopped the worker. */
     void stop() {
         if (worker != null) {
@@ -83,13 +72,9 @@ final class JobWorker implements ErrorListener {
         records.add(job.settled()
                 .handle((counted, failure) -> history.append(
                         JobEvents.settled(sequence, number, job.attempt(), result, settlement(failure)))));
-        if (result == Result.CONFIRMED && held.offer(job)) {
-            Thread.sleep(HELD_JOB.toMillis());
-        }
-        if (type == JobType.LONG) {
-            Thread.sleep(LONG_JOB.toMillis());
-        } else if (type == JobType.EXPIRES) {
-            job.retryAfter(JobProducer.SHORT_TTL.multipliedBy(2));
+        TimeUnit.NANOSECONDS.sleep(hold.durationOf(type, result).toNanos());
+        if (type == JobType.EXPIRES) {
+            job.retryAfter(JobType.LATE_RETRY);
         } else if (result == Result.REJECTED) {
             job.reject("planned rejection");
         } else if (result == Result.RELEASED) {

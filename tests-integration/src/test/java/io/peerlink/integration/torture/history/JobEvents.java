@@ -6,11 +6,13 @@ import java.util.List;
 
 /**
  * Encodes and decodes the records about the run's queue. In each of them, {@code place} is the job's sequence. A worker has the
- * number of its client process.
+ * number of its client process, plus {@link #FIRST_HTTP_WORKER} if it uses HTTP.
  */
 public final class JobEvents {
     /** The queue's attempt limit. It is below 10, so that a job's status lists every attempt. */
     public static final int ATTEMPTS_MAX = 4;
+
+    public static final int FIRST_HTTP_WORKER = 1_000;
 
     private static final List<JobStatus.Result> RESULTS = List.of(JobStatus.Result.values());
     private static final List<JobStatus.State> STATES = List.of(JobStatus.State.values());

@@ -42,7 +42,10 @@ public enum Kind {
     HEAL,
     /** A client process was killed, so its outstanding requests never get an outcome. */
     CLIENT_GONE,
-    /** A router had exited by the end of the run: {@code other} is the router, and {@code code} its exit status. */
+    /**
+     * A router had exited by the end of the run: {@code other} is the router, and {@code code} its exit status. {@code extra} is 1 if the
+     * current fault may halt this router.
+     */
     ENDED,
     /**
      * Router {@code other} served the peer: {@code code} is the {@link Protocol}, and {@code extra} is 1 if the router is a follower.
@@ -98,7 +101,17 @@ public enum Kind {
     /** Reader {@code number} is about to query the read probe's history. */
     PROBE_QUERIED,
     /** Router {@code other} showed reader {@code number} a history that ends at the sequence {@code place}. */
-    PROBE_ANSWERED;
+    PROBE_ANSWERED,
+    /** The harness began a run. Unless RUN_FINISHED follows, it aborted the run. */
+    RUN_BEGAN,
+    /** The harness has recorded the final state of everything. */
+    RUN_FINISHED,
+    /** All faults were healed {@code number} seconds ago, but {@code other} peers still have not reached the end of their inbox. */
+    UNSETTLED,
+    /** Router {@code other} gave the answer {@code code} to {@code /readyz}. {@link ReadinessEvents} encodes this kind and the next. */
+    READINESS,
+    /** Router {@code other} answered a query, which needs a read barrier. */
+    BARRIER_PASSED;
 
     @SuppressWarnings("EnumOrdinal") // the constants are append only
     int number() {

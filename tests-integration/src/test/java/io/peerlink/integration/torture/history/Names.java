@@ -24,9 +24,9 @@ public final class Names {
         return "g" + number;
     }
 
-    /** Returns the name of a client process's queue worker. */
-    public static String worker(int client) {
-        return "w" + client;
+    /** Returns the name of a queue's worker. */
+    public static String worker(int number) {
+        return "w" + number;
     }
 
     /** Returns a worker's number, or {@link #UNKNOWN}. */

@@ -46,6 +46,7 @@ final class DiskFull implements Fault {
         chosen.kill();
         Disk disk = stage.ground().smallDisk(size(chosen.data()) + ROOM);
         victim = chosen;
+        stage.mayHalt().add(chosen);
         small = disk;
         move(chosen, chosen.data(), disk.directory().resolve(chosen.id()));
         stage.restoreCluster();

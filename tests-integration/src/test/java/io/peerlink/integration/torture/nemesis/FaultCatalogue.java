@@ -46,7 +46,9 @@ public final class FaultCatalogue {
             new PauseClient(),
             new CutLinks(),
             new KillRouters(Victims.ANY),
-            new PauseRouter(Victims.ANY));
+            new PauseRouter(Victims.ANY),
+            new DamagedCheckpoint(),
+            new PartitionDuringAdd());
 
     /** The faults that can begin and end while the cluster is unavailable. */
     static final Set<String> OVERLAPPING = Set.of("kill-any", "pause-any");

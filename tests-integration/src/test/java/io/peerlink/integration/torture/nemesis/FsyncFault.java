@@ -63,6 +63,9 @@ final class FsyncFault implements Fault {
     public void inject(Stage stage, Random random) {
         LocalRouter chosen = random.nextBoolean() ? stage.leader() : stage.anyRouter(random);
         victim = chosen;
+        if (effect == Effect.FAILED) {
+            stage.mayHalt().add(chosen);
+        }
         trace = stage.cluster().directory().resolve("strace-" + chosen.pid() + "-" + System.nanoTime() + ".txt");
         try {
             tracer = new ProcessBuilder(

@@ -1,8 +1,6 @@
 package io.peerlink.integration.torture.nemesis;
 
 import io.peerlink.cli.local.LocalRouter;
-import io.peerlink.client.ErrorCode;
-import io.peerlink.client.PeerLinkException;
 import io.peerlink.client.admin.ClusterAdmin;
 import java.time.Duration;
 import java.util.List;
@@ -31,15 +29,8 @@ final class MembershipUnderKill implements Fault {
     public void inject(Stage stage, Random random) {
         this.random = random;
         List<LocalRouter> before = stage.cluster().routers();
-        boolean listener = before.stream().anyMatch(LocalRouter::isListener) && random.nextBoolean();
-        LocalRouter added = stage.cluster()
-                .prepareRouter(
-                        Members.freshId(stage),
-                        stage.ground()
-                                .sparePlace(before.get(before.size() - 1).place())
-                                .asListener(listener));
+        LocalRouter added = Members.joinSpare(stage, random);
         newcomer = added;
-        Members.join(stage, added);
         changeUnderKill(stage, before, admin -> admin.add(Members.address(added)));
     }
 
@@ -78,19 +69,9 @@ final class MembershipUnderKill implements Fault {
         if (leaving == null) {
             return;
         }
-        changeUnderKill(stage, stage.others(leaving), admin -> remove(admin, leaving.id()));
+        stage.mayHalt().add(leaving);
+        changeUnderKill(stage, stage.others(leaving), admin -> Members.remove(admin, leaving));
         stage.cluster().forget(leaving);
         newcomer = null;
-    }
-
-    /** Treats UNKNOWN_ROUTER as success: an earlier attempt removed the router, but its response was lost. */
-    private static void remove(ClusterAdmin admin, String id) {
-        try {
-            admin.remove(id);
-        } catch (PeerLinkException e) {
-            if (e.code() != ErrorCode.UNKNOWN_ROUTER) {
-                throw e;
-            }
-        }
     }
 }

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 
 /**
@@ -17,6 +18,10 @@ import java.util.stream.Collectors;
  */
 public final class Nemesis {
     private static final Duration VERIFY_LIMIT = Duration.ofSeconds(40);
+
+    /** Longer than I35 lets a router stay ready without a read barrier. */
+    private static final Duration SUSPICION_LIMIT = Duration.ofSeconds(40);
+
     private static final int CALM_MS_MIN = 300;
     private static final int CALM_MS_SPREAD = 1_500;
 
@@ -24,9 +29,15 @@ public final class Nemesis {
     private final List<Fault> faults;
     private final Random random;
     private final HistoryWriter history;
+    private final BooleanSupplier hasSuspect;
 
-    /** Skips the faults that are unavailable here, and prints the reason. */
-    public Nemesis(Stage stage, List<Fault> wanted, long seed, HistoryWriter history) {
+    /**
+     * Skips the faults that are unavailable here, and prints the reason.
+     *
+     * @param hasSuspect returns true if a router seems to be wrongly ready; the fault then lasts until that is decided
+     */
+    public Nemesis(Stage stage, List<Fault> wanted, long seed, HistoryWriter history, BooleanSupplier hasSuspect) {
+        this.hasSuspect = hasSuspect;
         this.stage = stage;
         this.random = new Random(seed);
         this.history = history;
@@ -61,6 +72,7 @@ public final class Nemesis {
             List<Fault> active = new ArrayList<>();
             runFault(deck.remove(deck.size() - 1), active);
             stage.restoreCluster();
+            stage.mayHalt().clear();
             System.out.printf(
                     "fault %s: %d ms%n",
                     active.stream().map(Fault::name).collect(Collectors.joining(" + ")),
@@ -73,13 +85,17 @@ public final class Nemesis {
         int number = FaultCatalogue.number(fault);
         write(Kind.FAULT, number);
         fault.inject(stage, random);
-        if (!Waiting.isMetWithin(VERIFY_LIMIT, () -> fault.verify(stage))) {
+        if (!Waiting.isMetWithin(VERIFY_LIMIT, () -> {
+            stage.checkBystanders();
+            return fault.verify(stage);
+        })) {
             fault.heal(stage);
             throw new Waiting.WaitTimeoutException("fault " + fault.name() + " shows its effect", VERIFY_LIMIT);
         }
         write(Kind.VERIFIED, number);
         Duration hold = fault.hold(random);
         Waiting.pass(hold);
+        Waiting.isMetWithin(SUSPICION_LIMIT, () -> !hasSuspect.getAsBoolean());
         List<Fault> further = faults.stream()
                 .filter(other -> FaultCatalogue.OVERLAPPING.contains(other.name()) && !active.contains(other))
                 .toList();
@@ -90,6 +106,7 @@ public final class Nemesis {
                 && !stage.activeRouters().isEmpty()) {
             runFault(further.get(random.nextInt(further.size())), active);
         }
+        stage.checkBystanders();
         fault.heal(stage);
         write(Kind.HEAL, number);
     }

@@ -12,6 +12,7 @@ import java.util.List;
 /** The proxies of a run, one at each router's advertised addresses, if a fault needs them. A router that is added later has none. */
 public final class Proxies implements AutoCloseable {
     private final List<ControlledProcess> processes = new ArrayList<>();
+    private volatile boolean disturbsClients;
 
     /** The kind of connection that a relay forwards. */
     enum Line {
@@ -58,10 +59,18 @@ public final class Proxies implements AutoCloseable {
 
     /** Sends a command to all relays for one kind of connection, and returns the sum of the responses. */
     long order(Line line, String word, long value) {
+        if (line == Line.CLIENT) {
+            disturbsClients = !word.equals("mend");
+        }
         return processes.stream()
                 .flatMapToLong(
                         process -> line.relays.stream().mapToLong(relay -> process.send(relay + "." + word, value)))
                 .sum();
+    }
+
+    /** Returns true while a fault affects the client and web ports. Thread-safe. */
+    public boolean disturbsClients() {
+        return disturbsClients;
     }
 
     @Override

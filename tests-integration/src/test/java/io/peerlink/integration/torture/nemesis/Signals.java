@@ -6,7 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /** Sends signals to the run's processes, and reads their state from /proc. */
-final class Signals {
+public final class Signals {
     private Signals() {}
 
     static void send(long pid, String signal) {
@@ -23,6 +23,11 @@ final class Signals {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
+    }
+
+    /** Returns true for the exit statuses after SIGKILL and SIGTERM. */
+    public static boolean explains(int exitStatus) {
+        return exitStatus == 137 || exitStatus == 143;
     }
 
     /** Whether the process is stopped by SIGSTOP. */

@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 
 /**
  * The targets of faults.
@@ -15,14 +16,16 @@ import java.util.Random;
  * @param clients the client processes
  * @param ground the networks, disks and clocks
  * @param proxies the proxies in front of the routers
+ * @param mayHalt the routers that the current fault may make exit by themselves; the fault adds them, and the nemesis clears the set
  */
-public record Stage(LocalCluster cluster, ClientProcesses clients, Environment ground, Proxies proxies) {
+public record Stage(
+        LocalCluster cluster, ClientProcesses clients, Environment ground, Proxies proxies, Set<LocalRouter> mayHalt) {
     /** The time within which a healed cluster must be available. */
     public static final Duration RECOVERY_LIMIT = Duration.ofSeconds(60);
 
     /** Waits for a ready leader, and returns it. */
     LocalRouter leader() {
-        return cluster.awaitLeader(RECOVERY_LIMIT);
+        return Waiting.value("a leader is elected", RECOVERY_LIMIT, cluster::leader);
     }
 
     /** All routers but this one. */
@@ -56,13 +59,27 @@ public record Stage(LocalCluster cluster, ClientProcesses clients, Environment g
     public void checkAlive() {
         for (LocalRouter router : cluster.routers()) {
             if (!router.isRunning()) {
-                throw new IllegalStateException("router " + router.id() + " ended by itself, see " + router.log());
+                throw endedByItself(router);
             }
         }
     }
 
-    /** Starts all stopped routers, and waits until all know a ready leader. */
+    /** Throws if a router has exited although the current fault neither signalled it nor may halt it. */
+    void checkBystanders() {
+        for (LocalRouter router : cluster.routers()) {
+            if (!router.isRunning() && !mayHalt.contains(router) && !Signals.explains(router.exitStatus())) {
+                throw endedByItself(router);
+            }
+        }
+    }
+
+    private static IllegalStateException endedByItself(LocalRouter router) {
+        return new IllegalStateException("router " + router.id() + " ended by itself, see " + router.log());
+    }
+
+    /** Starts the routers that a fault has stopped, and waits until all know a ready leader. */
     public void restoreCluster() {
+        checkBystanders();
         cluster.start();
         Waiting.until(
                 "all routers follow a leader",

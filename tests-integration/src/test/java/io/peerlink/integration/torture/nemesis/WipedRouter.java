@@ -30,6 +30,7 @@ final class WipedRouter implements Fault {
     public void inject(Stage stage, Random random) {
         LocalRouter lost = stage.someFollower(random);
         lost.kill();
+        stage.mayHalt().add(lost);
         RouterFiles.delete(lost.data());
         lost.start();
         if (lost.exitStatus() != START_REFUSED) {
