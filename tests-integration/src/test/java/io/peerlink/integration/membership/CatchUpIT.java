@@ -96,7 +96,7 @@ final class CatchUpIT {
                         .as("the bulk load was still running")
                         .isTrue();
                 load.finish();
-                CLUSTER.awaitEqualDigests();
+                CLUSTER.awaitEqualContent();
             }
         } finally {
             timer.shutdownNow();

@@ -121,7 +121,7 @@ public final class CheckpointIT {
         assertThat(CLUSTER.info(newcomer).log().checkpoint())
                 .as("where the new router began")
                 .isPositive();
-        CLUSTER.awaitEqualDigests();
+        CLUSTER.awaitEqualContent();
     }
 
     private static void fill(String prefix, int bodies) {

@@ -1,5 +1,6 @@
 package io.peerlink.integration.support;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.peerlink.cli.local.LocalCluster;
@@ -22,6 +23,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.AfterEachCallback;
@@ -407,15 +409,29 @@ public final class TestCluster
 
     /** Waits until all running routers hold the same state; traffic must have ended. */
     public void awaitEqualDigests() {
-        await("equal digests").atMost(PATIENCE).pollInterval(POLL).until(() -> {
-            long running = routers().stream().filter(LocalRouter::isRunning).count();
-            Set<Optional<RouterInfo.StateDigest>> digests = new HashSet<>();
-            List<RouterInfo> answers = cluster().digests();
-            answers.forEach(info -> digests.add(info.digest()));
-            return answers.size() == running
-                    && digests.size() == 1
-                    && !digests.contains(Optional.<RouterInfo.StateDigest>empty());
-        });
+        awaitEqual("digests", digest -> digest);
+    }
+
+    /**
+     * Like {@link #awaitEqualDigests} for a large state, but compares only what peers can see. Full digests match only if no tick falls
+     * between them. That can take several attempts, and an attempt with 100 MB takes 25 s on a busy machine.
+     */
+    public void awaitEqualContent() {
+        awaitEqual("content digests", RouterInfo.StateDigest::content);
+    }
+
+    private void awaitEqual(String what, Function<RouterInfo.StateDigest, Object> part) {
+        await("equal " + what)
+                .atMost(PATIENCE.multipliedBy(2))
+                .pollInterval(POLL)
+                .untilAsserted(() -> {
+                    int running = (int)
+                            routers().stream().filter(LocalRouter::isRunning).count();
+                    List<Object> digests = cluster().digests().stream()
+                            .flatMap(info -> info.digest().map(part).stream())
+                            .toList();
+                    assertThat(digests).hasSize(running).allMatch(digest -> digest.equals(digests.get(0)));
+                });
     }
 
     /** Resident memory of a router's process, in bytes. */
