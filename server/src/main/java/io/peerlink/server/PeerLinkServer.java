@@ -53,7 +53,6 @@ import io.peerlink.server.raft.CommandLog;
 import io.peerlink.server.raft.EpochLog;
 import io.peerlink.server.raft.FatalFault;
 import io.peerlink.server.raft.Halt;
-import io.peerlink.server.raft.LogUnavailableException;
 import io.peerlink.server.raft.node.RaftNode;
 import io.peerlink.server.replica.ClusterLog;
 import io.peerlink.server.submit.CommandBatcher;
@@ -207,7 +206,12 @@ public final class PeerLinkServer implements AutoCloseable {
         ClusterFormat format = new ClusterFormat(() -> raft.read(StateView::clusterFormat));
         CommandLog leaderLog = new ClusterFormatLog(epochLog(meters), format);
         RouterLinks links = new RouterLinks(
-                config, data.owner().raftId(), raft::members, raft.dialer(), part("links", new LinkThread()));
+                config,
+                data.owner().raftId(),
+                this::epoch,
+                raft::members,
+                raft.dialer(),
+                part("links", new LinkThread()));
         ClusterLog log = new ClusterLog(config, raft, leaderLog, format, links, clock, random);
         CommandBatcher batcher = part("submit", new CommandBatcher(log, config.raft(), clock));
         part("proposals", log);
@@ -347,16 +351,8 @@ public final class PeerLinkServer implements AutoCloseable {
         return term.isPresent() && clock.isTrusted() ? term : OptionalLong.empty();
     }
 
-    /** A new or restored cluster gets its epoch with its first entry. */
     private OptionalLong epoch() {
-        try {
-            return raft.read(view -> view.applied().index() > data.owner().restoredIndex()
-                    ? OptionalLong.of(view.epoch())
-                    : OptionalLong.empty());
-        } catch (LogUnavailableException e) {
-            // The tables are closed while a checkpoint is installed.
-            return OptionalLong.empty();
-        }
+        return EpochLog.epochOf(raft, data.owner().restoredIndex());
     }
 
     private CommandLog epochLog(RouterMeters meters) {
@@ -468,7 +464,8 @@ public final class PeerLinkServer implements AutoCloseable {
 
     private void verifyWithOthers(Executor work) {
         try {
-            work.execute(() -> identityVerifier.verifyWithOthers(raft::status, this::haltRefused));
+            work.execute(() -> identityVerifier.verifyWithOthers(
+                    raft.status(), epoch(), leadership.isServing(), this::haltRefused));
         } catch (RejectedExecutionException e) {
             // The work queue is full. The next timer run retries.
             LOGGER.debug("postponing the router identity check");

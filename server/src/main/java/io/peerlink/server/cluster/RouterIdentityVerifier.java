@@ -13,31 +13,34 @@ import io.peerlink.server.raft.RouterStatus;
 import io.peerlink.server.raft.RouterStatus.Member;
 import io.peerlink.statemachine.Formats;
 import java.net.UnknownHostException;
+import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Detects a router that has lost its data but kept its id.
+ * Detects a router that has lost its data but kept its id, or that holds a history which the cluster has left.
  *
  * <p>Each router remembers the incarnations of the others and rejects one that returns with an empty disk. Such a
  * router has forgotten its votes and acknowledgements, so it must not count towards a majority again. The check runs
  * before startup if the disk is empty. It repeats afterwards until every other router has been verified, because all
  * routers may start at the same time.
  *
- * <p>An empty disk has nothing to lose, so one rejection stops the router at first. Once this router and those it knows
+ * <p>An empty disk has nothing to lose, so one voter's rejection stops the router at first. Once this router and those it knows
  * form a majority, they may have acknowledged entries. From then on, only a majority of the other voters or the current
- * leader can stop it. Routers of another cluster are ignored.
+ * leader can stop it. A listener stops no running router. Routers of another cluster are ignored.
+ *
+ * <p>A router that does not serve repeats the check, because the voters may have been restored without it.
  */
 public final class RouterIdentityVerifier {
     private static final Logger LOGGER = LoggerFactory.getLogger(RouterIdentityVerifier.class);
@@ -74,7 +77,7 @@ public final class RouterIdentityVerifier {
                     answer.exceptionally(unreachable -> null).join();
             if (response != null && isOfThisCluster(response)) {
                 refusal(data.owner(), response).ifPresent(refusal -> {
-                    throw refusal;
+                    throw response.getSelf().getListener() ? refusedByListener(response.getSelf(), refusal) : refusal;
                 });
                 if (!data.owner().joined() && response.getHasEntries() && !response.getMember()) {
                     throw new StartRefusedException(
@@ -85,6 +88,14 @@ public final class RouterIdentityVerifier {
                 }
             }
         }
+    }
+
+    /** If all voters have lost their disks, the listener has the last copy of the data. */
+    private static StartRefusedException refusedByListener(RouterIdentity listener, StartRefusedException refusal) {
+        return new StartRefusedException(
+                "listener " + listener.getRouterId() + " reports that " + refusal.getMessage(),
+                refusal.hint()
+                        + "; if no voter has data, restore from that listener's, or stop it to found an empty cluster");
     }
 
     private List<CompletableFuture<IntroduceResponse>> introduceToConfigured() {
@@ -111,13 +122,13 @@ public final class RouterIdentityVerifier {
     }
 
     /**
-     * Sends this router's identity to the routers that have not been verified since startup. Does not block.
+     * Sends this router's identity to the routers that have not been verified since startup, or to all if it does not serve. Does not block.
      *
-     * @param status supplies the current members
+     * @param epoch that of this router's state, if it is known
      * @param refused called if this router must stop
      */
-    public void verifyWithOthers(Supplier<RouterStatus> status, Consumer<StartRefusedException> refused) {
-        RouterStatus now = status.get();
+    public void verifyWithOthers(
+            RouterStatus now, OptionalLong epoch, boolean serving, Consumer<StartRefusedException> refused) {
         if (!isRemoved(now)) {
             removedPolls.set(0);
         } else if (removedPolls.incrementAndGet() >= REMOVED_POLLS) {
@@ -128,13 +139,11 @@ public final class RouterIdentityVerifier {
             return;
         }
         int voters = addresses(config.voters(), now.voters()).size();
-        // A removed voter finds out when it campaigns. A listener has to ask.
-        boolean mayBeRemoved = config.self().listener() && !now.hasLeader();
         for (String address : addresses(config.routers(), now.members())) {
-            if (mayBeRemoved || !isVerified(address, now)) {
+            if (!serving || !isVerified(address, now)) {
                 client.introduce(address, self(config, data.owner())).whenComplete((response, unreachable) -> {
                     if (response != null) {
-                        onResponse(address, response, now, voters).ifPresent(refused);
+                        onResponse(address, response, now, epoch, voters).ifPresent(refused);
                     } else if (isNameUnknown(unreachable)) {
                         logOnce(address, "cannot resolve the host name");
                     }
@@ -238,7 +247,7 @@ public final class RouterIdentityVerifier {
      * @return the reason to stop this router, if enough routers reject it
      */
     Optional<StartRefusedException> onResponse(
-            String address, IntroduceResponse response, RouterStatus now, int others) {
+            String address, IntroduceResponse response, RouterStatus now, OptionalLong epoch, int others) {
         if (!isOfThisCluster(response)) {
             votes.withdraw(address);
             return Optional.empty();
@@ -250,7 +259,8 @@ public final class RouterIdentityVerifier {
         }
         RouterIdentity other = response.getSelf();
         logRaftPortMismatch(other);
-        Optional<StartRefusedException> refusal = refusal(data.owner(), response);
+        Optional<StartRefusedException> refusal =
+                otherHistory(response, epoch).or(() -> refusal(data.owner(), response));
         if (refusal.isPresent()) {
             boolean leader = now.leaderId().filter(other.getRouterId()::equals).isPresent()
                     && now.leaderAddress().filter(address::equals).isPresent();
@@ -259,9 +269,12 @@ public final class RouterIdentityVerifier {
                     other.getRouterId() + " rejects this router: "
                             + refusal.get().getMessage());
             if (other.getListener()) {
-                return refusal.filter(any -> !knowsMajority());
+                return Optional.empty();
             }
-            return votes.refused(address, refusal.get(), others, leader || !knowsMajority());
+            // A router that knows the predecessor of a restored directory may be a remnant of the old cluster.
+            boolean mayBeRemnant =
+                    data.owner().restored() && !response.getKnownIncarnation().isEmpty();
+            return votes.refused(address, refusal.get(), others, leader || !(knowsMajority() || mayBeRemnant));
         }
         votes.withdraw(address);
         if (!data.recordIncarnation(raftId(other), other.getIncarnation())) {
@@ -270,6 +283,27 @@ public final class RouterIdentityVerifier {
             verified.add(address);
         }
         return Optional.empty();
+    }
+
+    /**
+     * Returns the reason to stop if the other router has another epoch. That of a known directory does not count, because a router that has
+     * just installed a restored checkpoint has the backup's epoch until its next entry.
+     */
+    private Optional<StartRefusedException> otherHistory(IntroduceResponse response, OptionalLong epoch) {
+        RouterIdentity other = response.getSelf();
+        if (epoch.isEmpty()
+                || !response.hasEpoch()
+                || response.getEpoch() == epoch.getAsLong()
+                || data.incarnationOf(raftId(other)).equals(Optional.of(other.getIncarnation()))) {
+            return Optional.empty();
+        }
+        return Optional.of(new StartRefusedException(
+                other.getRouterId() + " holds another history, which began at "
+                        + Instant.ofEpochMilli(response.getEpoch()) + "; that of this router began at "
+                        + Instant.ofEpochMilli(epoch.getAsLong()),
+                "if the cluster was restored or created again, move this data directory aside, because it may have later messages;"
+                        + " then start with an empty one and join-when-empty = true, and run: peerlink cluster replace "
+                        + config.routerId()));
     }
 
     /** Logs a wrong Raft port in the configuration. With such a port, this router could not replicate to the other one. */
@@ -360,8 +394,8 @@ public final class RouterIdentityVerifier {
         boolean otherJoined = new Owner("", "", "", other.getOrigin()).joined();
         if (!owner.joined() && !otherJoined && !other.getOrigin().equals(owner.origin())) {
             return Optional.of(new StartRefusedException(
-                    other.getRouterId() + " was initialized with " + other.getOrigin() + ", this router with "
-                            + owner.origin(),
+                    other.getRouterId() + " holds another history: it was initialized with " + other.getOrigin()
+                            + ", this router with " + owner.origin(),
                     "restore all routers from the same backup, or restore one and let the others join it"));
         }
         return Optional.empty();

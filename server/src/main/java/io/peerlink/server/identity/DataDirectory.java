@@ -63,6 +63,10 @@ public final class DataDirectory {
             return origin.equals(ORIGIN_JOINED);
         }
 
+        public boolean restored() {
+            return origin.startsWith(ORIGIN_BACKUP);
+        }
+
         /** Returns the origin of a directory that was restored from a backup at this log index. */
         public static String restoredUpTo(long index, String digest) {
             return ORIGIN_BACKUP + index + "-" + digest;
@@ -70,7 +74,7 @@ public final class DataDirectory {
 
         /** Returns the log index of the restored backup, or 0 if the directory was not restored. */
         public long restoredIndex() {
-            return origin.startsWith(ORIGIN_BACKUP)
+            return restored()
                     ? Long.parseLong(
                             origin.substring(ORIGIN_BACKUP.length(), origin.indexOf('-', ORIGIN_BACKUP.length())))
                     : 0;

@@ -9,6 +9,8 @@ import io.peerlink.server.raft.tunnel.Tunnel;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -30,7 +32,8 @@ public final class RouterLinks {
     private static final long BUSY_BYTES = 4L * IncomingLink.ACKNOWLEDGE_BYTES;
 
     private final String self;
-    private final LinkHello hello;
+    private final LinkHello identity;
+    private final Supplier<OptionalLong> epoch;
     private final long silenceNanos;
     private final Supplier<List<Member>> members;
     private final Tunnel.Dialer dialer;
@@ -39,14 +42,17 @@ public final class RouterLinks {
     private final Map<String, OutgoingLink> outgoing = new ConcurrentHashMap<>();
     private final Map<String, IncomingLink> incoming = new HashMap<>();
 
+    /** @param epoch supplies the epoch of this router's state; the router opens and accepts no link while it is empty */
     public RouterLinks(
             ServerConfig config,
             String raftId,
+            Supplier<OptionalLong> epoch,
             Supplier<List<Member>> members,
             Tunnel.Dialer dialer,
             LinkThread thread) {
         this.self = config.routerId();
-        this.hello = LinkHello.newBuilder()
+        this.epoch = epoch;
+        this.identity = LinkHello.newBuilder()
                 .setClusterId(config.clusterId())
                 .setRaftId(raftId)
                 .build();
@@ -105,7 +111,11 @@ public final class RouterLinks {
     }
 
     private void admit(IncomingLink link, LinkHello first) {
-        if (!first.getClusterId().equals(hello.getClusterId())
+        LinkHello hello = hello().orElse(null);
+        // A router of another history would take this router's commit index as proof that its own state is current.
+        if (hello == null
+                || (first.hasEpoch() && first.getEpoch() != hello.getEpoch())
+                || !first.getClusterId().equals(hello.getClusterId())
                 || others().stream().noneMatch(member -> member.raftId().equals(first.getRaftId()))) {
             link.close();
             return;
@@ -115,6 +125,12 @@ public final class RouterLinks {
             replaced.close();
         }
         link.accept(hello);
+    }
+
+    private Optional<LinkHello> hello() {
+        return epoch.get().stream()
+                .mapToObj(known -> identity.toBuilder().setEpoch(known).build())
+                .findAny();
     }
 
     private List<Member> others() {
@@ -139,7 +155,9 @@ public final class RouterLinks {
                 drop(link);
             }
         }
-        others.stream().filter(member -> !outgoing.containsKey(member.id())).forEach(this::dial);
+        others.stream()
+                .filter(member -> !outgoing.containsKey(member.id()))
+                .forEach(member -> hello().ifPresent(hello -> dial(member, hello)));
     }
 
     private void drop(OutgoingLink link) {
@@ -156,7 +174,7 @@ public final class RouterLinks {
         }
     }
 
-    private void dial(Member router) {
+    private void dial(Member router, LinkHello hello) {
         OutgoingLink link =
                 new OutgoingLink(router, thread, () -> handlers.forEach(handler -> handler.onOpened(router.id())));
         link.dial(dialer, hello);

@@ -2,6 +2,7 @@ package io.peerlink.server.raft;
 
 import io.peerlink.log.v1.Batch;
 import io.peerlink.statemachine.LogPosition;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
@@ -26,6 +27,16 @@ public final class EpochLog implements CommandLog {
         this.applied = applied;
         this.restoredIndex = restoredIndex;
         this.epoch = epoch;
+    }
+
+    /** Returns the epoch of a router's state. It is empty until the history has its first entry, and while a checkpoint is installed. */
+    public static OptionalLong epochOf(LinearizableReads state, long restoredIndex) {
+        try {
+            return state.read(view ->
+                    view.applied().index() > restoredIndex ? OptionalLong.of(view.epoch()) : OptionalLong.empty());
+        } catch (LogUnavailableException e) {
+            return OptionalLong.empty();
+        }
     }
 
     @Override

@@ -7,12 +7,16 @@ import io.peerlink.protocol.v1.RouterIdentity;
 import io.peerlink.server.config.ConfigLoader;
 import io.peerlink.server.config.ServerConfig;
 import io.peerlink.server.identity.DataDirectory;
+import io.peerlink.server.identity.DataDirectory.Owner;
+import io.peerlink.server.identity.StartRefusedException;
 import io.peerlink.server.raft.RouterStatus;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -20,10 +24,12 @@ import org.junit.jupiter.api.io.TempDir;
 
 final class RouterIdentityVerifierTest {
     private static final int OTHERS = 2;
+    private static final OptionalLong EPOCH = OptionalLong.of(1_000);
 
     @TempDir
     private Path directory;
 
+    private ServerConfig config;
     private DataDirectory data;
     private RouterIdentityVerifier identityVerifier;
 
@@ -42,7 +48,7 @@ final class RouterIdentityVerifierTest {
                   ]
                 }
                 """.formatted(directory));
-        ServerConfig config = ConfigLoader.load(Optional.of(file), Map.of());
+        config = ConfigLoader.load(Optional.of(file), Map.of());
         data = DataDirectory.open(config.dataDir(), "acme", "n1", false);
         data.claim();
         identityVerifier = new RouterIdentityVerifier(config, data, new RouterClient(Optional.empty()));
@@ -73,8 +79,44 @@ final class RouterIdentityVerifierTest {
     }
 
     @Test
-    void aListenerThatKnewItsOldDiskStopsAWipedRouter() {
-        assertThat(onResponse("l4", "acme", "another")).isPresent();
+    void aListenerStopsNoVoter() {
+        assertThat(onResponse("l4", "acme", "another")).isEmpty();
+    }
+
+    @Test
+    void onlyAMajorityOfOldVotersStopsARestoredRouter() throws IOException {
+        DataDirectory.claimRestored(
+                config.dataDir(), new Owner("acme", "n1", "restored", Owner.restoredUpTo(7, "digest")));
+        Files.createDirectories(config.dataDir().resolve("raft/group/current/raft-meta"));
+        data = DataDirectory.open(config.dataDir(), "acme", "n1", false);
+        identityVerifier = new RouterIdentityVerifier(config, data, new RouterClient(Optional.empty()));
+
+        assertThat(onResponse("n3", "acme", "another")).isEmpty();
+        assertThat(data.knownRaftIds())
+                .as("routers whose Raft requests it answers")
+                .isEmpty();
+        assertThat(onResponse("n2", "acme", "another")).isPresent();
+    }
+
+    @Test
+    void aMajorityOfAnotherHistoryStopsTheRouter() {
+        verifyBothOthers();
+        assertThat(inNextEpoch("n2", "new disk")).isEmpty();
+        assertThat(inNextEpoch("n3", "new disk").orElseThrow()).hasMessageContaining("n3 holds another history");
+    }
+
+    @Test
+    void aRouterThatJoinsARestoredClusterMayHaveTheEpochOfTheBackup() {
+        verifyBothOthers();
+        assertThat(inNextEpoch("n2", "of-n2")).isEmpty();
+        assertThat(inNextEpoch("n3", "of-n3")).isEmpty();
+    }
+
+    private Optional<StartRefusedException> inNextEpoch(String id, String incarnation) {
+        IntroduceResponse.Builder response =
+                response(id, "acme", "").toBuilder().setEpoch(EPOCH.getAsLong() + 1);
+        response.getSelfBuilder().setIncarnation(incarnation);
+        return identityVerifier.onResponse("127.0.0.1:" + id.substring(1), response.build(), status(""), EPOCH, OTHERS);
     }
 
     @Test
@@ -88,7 +130,8 @@ final class RouterIdentityVerifierTest {
     @Test
     void rejectionByLeaderStopsRouter() {
         verifyBothOthers();
-        assertThat(identityVerifier.onResponse("127.0.0.1:2", response("n2", "acme", "another"), status("n2"), OTHERS))
+        assertThat(identityVerifier.onResponse(
+                        "127.0.0.1:2", response("n2", "acme", "another"), status("n2"), EPOCH, OTHERS))
                 .isPresent();
     }
 
@@ -96,7 +139,8 @@ final class RouterIdentityVerifierTest {
     void ignoresRejectionsFromAnotherCluster() {
         assertThat(onResponse("n2", "other", "another")).isEmpty();
         assertThat(onResponse("n3", "other", "another")).isEmpty();
-        assertThat(identityVerifier.onResponse("127.0.0.1:2", response("n2", "other", "another"), status("n2"), OTHERS))
+        assertThat(identityVerifier.onResponse(
+                        "127.0.0.1:2", response("n2", "other", "another"), status("n2"), EPOCH, OTHERS))
                 .isEmpty();
     }
 
@@ -119,7 +163,7 @@ final class RouterIdentityVerifierTest {
         assertThat(identityVerifier.isVerified("127.0.0.1:2", status("", "n4"))).isFalse();
 
         IntroduceResponse successor = response("n4", "acme", data.owner().incarnation());
-        assertThat(identityVerifier.onResponse("127.0.0.1:2", successor, status("", "n4"), OTHERS))
+        assertThat(identityVerifier.onResponse("127.0.0.1:2", successor, status("", "n4"), EPOCH, OTHERS))
                 .isEmpty();
 
         assertThat(identityVerifier.isVerified("127.0.0.1:2", status("", "n4"))).isTrue();
@@ -141,7 +185,7 @@ final class RouterIdentityVerifierTest {
 
     private Optional<?> onResponse(String id, String cluster, String known) {
         return identityVerifier.onResponse(
-                "127.0.0.1:" + id.substring(1), response(id, cluster, known), status(""), OTHERS);
+                "127.0.0.1:" + id.substring(1), response(id, cluster, known), status(""), EPOCH, OTHERS);
     }
 
     private static IntroduceResponse response(String id, String cluster, String known) {

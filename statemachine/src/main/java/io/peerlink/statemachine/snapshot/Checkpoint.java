@@ -122,7 +122,7 @@ public record Checkpoint(Path directory, LogPosition position) {
         verifySize(file);
         Path path = directory.resolve(file.name());
         if (CheckpointFiles.describe(path).getCrc32C() != file.crc32c()) {
-            throw new CheckpointException(path + " is damaged: wrong checksum");
+            throw new DamagedFileException(path, "wrong checksum");
         }
     }
 
@@ -133,7 +133,7 @@ public record Checkpoint(Path directory, LogPosition position) {
         }
         long bytes = path.toFile().length();
         if (bytes != file.sizeBytes()) {
-            throw new CheckpointException(path + " is damaged: " + bytes + " bytes instead of " + file.sizeBytes());
+            throw new DamagedFileException(path, bytes + " bytes instead of " + file.sizeBytes());
         }
     }
 
@@ -144,12 +144,16 @@ public record Checkpoint(Path directory, LogPosition position) {
         }
     }
 
-    /** Returns all files of the checkpoint, the manifest included, in the order of {@link #files}. */
+    /** Returns all files as the manifest describes them, and the manifest itself, in the order of {@link #files}. It reads no other file. */
     public List<Content> contents() {
-        return files().stream().map(CheckpointFiles::describe).map(Content::of).toList();
+        CheckpointFile itself = CheckpointFiles.describe(directory.resolve(Manifest.FILE_NAME));
+        return Stream.concat(manifest().getFilesList().stream(), Stream.of(itself))
+                .map(Content::of)
+                .sorted(Comparator.comparing(Content::name))
+                .toList();
     }
 
-    /** Returns the table files as the manifest describes them. Unlike {@link #contents}, this does not read them. */
+    /** Returns the table files as the manifest describes them.  */
     public List<Content> tables() {
         return manifest().getFilesList().stream()
                 .filter(file -> CheckpointFiles.isTable(Path.of(file.getName())))

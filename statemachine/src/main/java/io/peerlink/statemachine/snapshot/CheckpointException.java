@@ -1,7 +1,7 @@
 package io.peerlink.statemachine.snapshot;
 
 /** A checkpoint is damaged, incomplete, or could not be written; the message names the file. */
-public final class CheckpointException extends RuntimeException {
+public sealed class CheckpointException extends RuntimeException permits DamagedFileException {
     public CheckpointException(String message) {
         super(message);
     }

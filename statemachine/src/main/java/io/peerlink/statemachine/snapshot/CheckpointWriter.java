@@ -71,6 +71,9 @@ public final class CheckpointWriter {
             if (described == null) {
                 CheckpointFiles.sync(file);
                 described = CheckpointFiles.describe(file);
+                if (CheckpointFiles.isTable(file)) {
+                    TableChecksums.verify(file);
+                }
             }
             manifest.addFiles(described);
         }

@@ -39,11 +39,11 @@ final class Manifest {
         try {
             byte[] content = Files.readAllBytes(path);
             if (content.length < Integer.BYTES) {
-                throw new CheckpointException(path + " is damaged: too short");
+                throw new DamagedFileException(path, "too short");
             }
             byte[] bytes = Arrays.copyOfRange(content, Integer.BYTES, content.length);
             if (ByteBuffer.wrap(content).getInt() != crc(bytes)) {
-                throw new CheckpointException(path + " is damaged: wrong checksum");
+                throw new DamagedFileException(path, "wrong checksum");
             }
             CheckpointManifest manifest = CheckpointManifest.parseFrom(bytes);
             Set<String> seen = new HashSet<>();

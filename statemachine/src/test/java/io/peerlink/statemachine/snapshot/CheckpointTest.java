@@ -13,6 +13,7 @@ import io.peerlink.statemachine.Formats;
 import io.peerlink.statemachine.LogPosition;
 import io.peerlink.statemachine.StateDigest;
 import io.peerlink.statemachine.engine.StateMachine;
+import io.peerlink.statemachine.store.RocksStore;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,6 +31,11 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.rocksdb.FlushOptions;
+import org.rocksdb.Options;
+import org.rocksdb.RocksDB;
 
 final class CheckpointTest {
     @TempDir
@@ -65,6 +71,38 @@ final class CheckpointTest {
             assertThat(restored.view().inboxState("carol")).isPresent();
         }
         checkpoint.verify();
+    }
+
+    /** The manifest would otherwise record the checksum of the damaged bytes, and every later check would pass. */
+    @ParameterizedTest
+    @ValueSource(strings = {".sst", ".blob"})
+    void refusesATableFileThatWasDamagedBeforeItsFirstCheckpoint(String kind) throws Exception {
+        Path live = Files.createDirectory(directory.resolve("large"));
+        Path staging = directory.resolve("next");
+        try (Options options = new Options()
+                        .setCreateIfMissing(true)
+                        .setEnableBlobFiles(true)
+                        .setMinBlobSize(1);
+                RocksDB db = RocksDB.open(options, live.toString());
+                FlushOptions flush = new FlushOptions()) {
+            db.put(new byte[] {1}, new byte[100_000]);
+            db.put(new byte[] {2}, new byte[10]);
+            db.flush(flush);
+        }
+        try (RocksStore store = RocksStore.open(live)) {
+            CheckpointWriter writer = new CheckpointWriter(store, files -> new CheckpointWriter.Content(position(), 1));
+            writer.prepare(parent, staging).verify();
+            Path table = CheckpointFiles.list(live).stream()
+                    .filter(file -> file.toString().endsWith(kind))
+                    .findFirst()
+                    .orElseThrow();
+            byte[] bytes = Files.readAllBytes(table);
+            bytes[kind.equals(".sst") ? 0 : bytes.length / 2] ^= 1;
+            Files.write(table, bytes);
+
+            assertThatThrownBy(() -> writer.prepare(parent, staging))
+                    .hasMessageContaining(table.getFileName() + " is damaged");
+        }
     }
 
     /** An idle router lists the tables every two seconds, so the cost must not grow with their size. */

@@ -29,6 +29,7 @@ import io.peerlink.statemachine.Formats;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
@@ -62,7 +63,12 @@ final class VirtualRouter {
             throw failure;
         });
         RouterLinks links = new RouterLinks(
-                config, config.routerId(), replica::members, network.tunnels().dialer(process), linkThread);
+                config,
+                config.routerId(),
+                () -> OptionalLong.of(1),
+                replica::members,
+                network.tunnels().dialer(process),
+                linkThread);
         network.tunnels()
                 .listen(
                         process,

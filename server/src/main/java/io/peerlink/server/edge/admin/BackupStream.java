@@ -5,10 +5,13 @@ import com.google.protobuf.UnsafeByteOperations;
 import io.peerlink.protocol.v1.BackupFile;
 import io.peerlink.protocol.v1.BackupHeader;
 import io.peerlink.protocol.v1.BackupPart;
+import io.peerlink.protocol.v1.ErrorCode;
 import io.peerlink.server.backup.PinnedCheckpoint;
 import io.peerlink.server.config.ServerConfig;
+import io.peerlink.server.edge.protocol.RouterException;
 import io.peerlink.statemachine.StateDigest;
 import io.peerlink.statemachine.snapshot.Checkpoint;
+import io.peerlink.statemachine.snapshot.DamagedFileException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -40,6 +43,7 @@ public final class BackupStream {
     void send(Checkpoint newest) throws IOException, InterruptedException {
         try (PinnedCheckpoint pinned = PinnedCheckpoint.pin(config.dataDir(), newest)) {
             Checkpoint checkpoint = pinned.checkpoint();
+            verify(checkpoint);
             List<Checkpoint.Content> contents = checkpoint.contents();
             if (!sink.send(BackupPart.newBuilder()
                     .setHeader(header(checkpoint, contents, pinned.digest()))
@@ -51,6 +55,17 @@ public final class BackupStream {
                     return;
                 }
             }
+        }
+    }
+
+    private void verify(Checkpoint checkpoint) {
+        try {
+            checkpoint.verify();
+        } catch (DamagedFileException e) {
+            throw new RouterException(
+                    ErrorCode.INTERNAL,
+                    "on router " + config.routerId() + ", " + e.getMessage(),
+                    "take the backup from another router with --from, and replace this one: peerlink cluster help replace");
         }
     }
 

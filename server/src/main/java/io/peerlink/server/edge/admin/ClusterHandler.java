@@ -13,6 +13,7 @@ import io.peerlink.protocol.v1.RouterIdentity;
 import io.peerlink.protocol.v1.RouterRole;
 import io.peerlink.server.cluster.RouterIdentityVerifier;
 import io.peerlink.server.identity.DataDirectory;
+import io.peerlink.server.raft.EpochLog;
 import io.peerlink.server.raft.RouterStatus;
 import io.peerlink.server.raft.RouterStatus.Member;
 import io.peerlink.statemachine.Formats;
@@ -167,8 +168,9 @@ public final class ClusterHandler {
         boolean member = now.members().stream().anyMatch(known -> known.raftId().equals(id));
         // The caller is unauthenticated, so its identity is not recorded. This router learns identities by calling the
         // others itself.
-        return IntroduceResponse.newBuilder()
-                .setSelf(RouterIdentityVerifier.self(context.config(), data.owner()))
+        IntroduceResponse.Builder response = IntroduceResponse.newBuilder();
+        EpochLog.epochOf(cluster.reads(), data.owner().restoredIndex()).ifPresent(response::setEpoch);
+        return response.setSelf(RouterIdentityVerifier.self(context.config(), data.owner()))
                 .setKnownIncarnation(data.incarnationOf(id).orElse(""))
                 .setMember(member)
                 .setHasEntries(now.commitIndex() >= 0)

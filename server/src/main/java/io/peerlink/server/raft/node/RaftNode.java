@@ -21,6 +21,7 @@ import io.peerlink.server.raft.election.ClosedLogWatch;
 import io.peerlink.server.raft.election.DiskStallDetector;
 import io.peerlink.server.raft.election.LeaderContactTracker;
 import io.peerlink.server.raft.election.LeaderWatch;
+import io.peerlink.server.raft.election.LostMajorityDetector;
 import io.peerlink.server.raft.election.MissingAppenderDetector;
 import io.peerlink.server.raft.replication.CatchUpTracker;
 import io.peerlink.server.raft.replication.FollowerPositions;
@@ -82,6 +83,7 @@ public final class RaftNode implements LocalReplica, Routers, AutoCloseable {
 
     private static final long CHECK_SECONDS = 1;
     private static final long FAST_CHECK_MS = 25;
+    private static final long MAJORITY_CHECK_MS = 250;
     private static final long LEADER_SILENCE_MS = 10_000;
     private static final long READ_LIMIT_SECONDS = 5;
 
@@ -166,6 +168,8 @@ public final class RaftNode implements LocalReplica, Routers, AutoCloseable {
                         positions,
                         stateMachine.expedited(),
                         tunnelService,
+                        stateMachine.verifier()::haltDamaged,
+                        raftId -> isTrusted(raftId, config, data),
                         tls))
                 .setOption(StartupOption.RECOVER)
                 .build();
@@ -185,6 +189,16 @@ public final class RaftNode implements LocalReplica, Routers, AutoCloseable {
         this.checkpoints = new CheckpointSchedule(stateMachine, membership, cleanup, config);
         this.closedLogWatch = new ClosedLogWatch(this::division, server.getId(), unknownToOthers, halt);
         this.diskProbe = new DiskProbe(config.dataDir().resolve("disk.probe"), this::syncedIndex, halt);
+    }
+
+    /**
+     * A restored router answers a configured router only after it has verified that router's identity. A voter of the old cluster has the
+     * longer log, so it would otherwise win the election and overwrite the restored history.
+     */
+    private static boolean isTrusted(String raftId, ServerConfig config, DataDirectory data) {
+        return !data.owner().restored()
+                || config.routers().stream().noneMatch(router -> router.id().equals(raftId))
+                || data.incarnationOf(raftId).isPresent();
     }
 
     /** Makes Ratis throw where it would exit the JVM, for example if it cannot bind its port. It affects the whole JVM. */
@@ -221,6 +235,7 @@ public final class RaftNode implements LocalReplica, Routers, AutoCloseable {
         everySecond(new DiskStallDetector(this::logProgress, this::transferLeadership, System::nanoTime));
         everySecond(new MissingAppenderDetector(this::division, membership::stepDown));
         everySecond(() -> reviveElection(division));
+        every(MAJORITY_CHECK_MS, new LostMajorityDetector(this::division, this::isMajority, membership::stepDown));
         watch.scheduleWithFixedDelay(
                 () -> EarlyElection.endLost(division), FAST_CHECK_MS, FAST_CHECK_MS, TimeUnit.MILLISECONDS);
         watch.scheduleWithFixedDelay(
@@ -234,6 +249,10 @@ public final class RaftNode implements LocalReplica, Routers, AutoCloseable {
     }
 
     private void everySecond(Runnable periodic) {
+        every(TimeUnit.SECONDS.toMillis(CHECK_SECONDS), periodic);
+    }
+
+    private void every(long millis, Runnable periodic) {
         Runnable guarded = () -> {
             try {
                 periodic.run();
@@ -242,7 +261,7 @@ public final class RaftNode implements LocalReplica, Routers, AutoCloseable {
                 LOGGER.warn("periodic Raft check failed", e);
             }
         };
-        watch.scheduleWithFixedDelay(guarded, CHECK_SECONDS, CHECK_SECONDS, TimeUnit.SECONDS);
+        watch.scheduleWithFixedDelay(guarded, millis, millis, TimeUnit.MILLISECONDS);
     }
 
     private static void reviveElection(RaftServer.Division division) {
@@ -550,7 +569,7 @@ public final class RaftNode implements LocalReplica, Routers, AutoCloseable {
         return stateMachine.truncations().syncedIndex(this::syncedIndex);
     }
 
-    private RaftServer.Division division() {
+    RaftServer.Division division() {
         try {
             return server.getDivision(group.getGroupId());
         } catch (IOException e) {

@@ -17,11 +17,14 @@ import io.peerlink.server.raft.transport.ServerProtocolFilter;
 import io.peerlink.server.raft.transport.TargetIdInterceptor;
 import io.peerlink.server.raft.tunnel.TunnelService;
 import io.peerlink.server.tls.RouterTls;
+import io.peerlink.statemachine.snapshot.DamagedFileException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import org.apache.ratis.RaftConfigKeys;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.conf.RaftProperties;
@@ -51,6 +54,8 @@ public final class RaftSettings {
      * @param leaderContact records replies to the leader
      * @param proof confirms leadership with the followers
      * @param positions receives the positions of the followers from the appenders
+     * @param onDamage called if a checkpoint is found damaged while it is sent
+     * @param isTrusted tests the Raft id of a request's sender
      */
     static Parameters parameters(
             ServerConfig config,
@@ -62,11 +67,14 @@ public final class RaftSettings {
             FollowerPositions positions,
             ExpeditedRouters expedited,
             TunnelService tunnels,
+            Consumer<DamagedFileException> onDamage,
+            Predicate<String> isTrusted,
             Optional<RouterTls> tls) {
         Parameters parameters = new Parameters();
         Optional<GrpcTlsConfig> mutualTls = tls.map(RaftSettings::mutualTls);
         mutualTls.ifPresent(conf -> GrpcConfigKeys.TLS.setConf(parameters, conf));
-        CheckpointSender sender = new CheckpointSender(new RouterAddresses(config.routers()), mutualTls.orElse(null));
+        CheckpointSender sender =
+                new CheckpointSender(new RouterAddresses(config.routers()), mutualTls.orElse(null), onDamage);
         RouterRpc.serve(new FollowerAppender.Shared(proof, positions, sender, expedited), parameters);
         DurableAckFilter syncedOnly = new DurableAckFilter(syncedIndex);
         // Interceptors run in reverse order of registration.
@@ -76,7 +84,7 @@ public final class RaftSettings {
                         .intercept(new ReplyInterceptor(leaderContact::onReply))
                         .intercept(new ReplyInterceptor(syncedOnly::onReply))
                         .intercept(catchUp)
-                        .intercept(new TargetIdInterceptor(raftId))
+                        .intercept(new TargetIdInterceptor(raftId, isTrusted))
                         .intercept(new ServerProtocolFilter()));
         return parameters;
     }
@@ -193,9 +201,6 @@ public final class RaftSettings {
                 properties, config.raft().checkpointsKept());
         // DiskCleanup decides when to purge. Ratis would wait for 1024 more entries, which can be gigabytes.
         RaftServerConfigKeys.Log.setPurgeGap(properties, 1);
-        // Each chunk is held on the heap at both ends, and Ratis syncs after each one. One must arrive within
-        // CheckpointSender.STALL_MAX, so the size also determines the slowest link that works.
-        RaftServerConfigKeys.Log.Appender.setSnapshotChunkSizeMax(properties, SizeInBytes.valueOf("1MB"));
     }
 
     private static TimeDuration time(Duration duration) {

@@ -28,6 +28,7 @@ import io.peerlink.statemachine.engine.StateMachine;
 import io.peerlink.statemachine.snapshot.Checkpoint;
 import io.peerlink.statemachine.snapshot.CheckpointException;
 import io.peerlink.statemachine.snapshot.CheckpointFiles;
+import io.peerlink.statemachine.snapshot.DamagedFileException;
 import io.peerlink.statemachine.store.StoreException;
 import io.peerlink.statemachine.store.StoreUsage;
 import java.io.IOException;
@@ -209,6 +210,15 @@ public final class ReplicatedStateMachine extends BaseStateMachine implements Ch
         return new IllegalStateException(reason, cause);
     }
 
+    /** No published checkpoint has the file yet, so the next start rebuilds its rows from the log. */
+    private IllegalStateException cannotCheckpoint(DamagedFileException finding) {
+        return cannotApply("cannot take a checkpoint: " + finding.getMessage(), finding);
+    }
+
+    CheckpointVerifier verifier() {
+        return verifier;
+    }
+
     private void awaitBatch(long index) {
         try {
             RaftServer.Division division = getServer().join().getDivision(getGroupId());
@@ -256,6 +266,8 @@ public final class ReplicatedStateMachine extends BaseStateMachine implements Ch
                 LOGGER.debug(taken, checkpoint.position(), nanos / 1_000_000);
             }
             return -1;
+        } catch (DamagedFileException e) {
+            throw cannotCheckpoint(e);
         } catch (RuntimeException e) {
             throw new IOException("no checkpoint at " + applied, e);
         }
@@ -332,6 +344,8 @@ public final class ReplicatedStateMachine extends BaseStateMachine implements Ch
             Checkpoint made = open().prepareCheckpoint(snapshots.directory(), nextDirectory);
             LOGGER.debug("checkpoint {} prepared in {} ms", made.position(), (System.nanoTime() - start) / 1_000_000);
             prepared.offer(made);
+        } catch (DamagedFileException e) {
+            throw cannotCheckpoint(e);
         } finally {
             lock.readLock().unlock();
         }

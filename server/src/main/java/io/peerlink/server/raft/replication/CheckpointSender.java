@@ -1,21 +1,28 @@
 package io.peerlink.server.raft.replication;
 
 import io.peerlink.server.raft.transport.RouterAddresses;
+import io.peerlink.statemachine.LogPosition;
+import io.peerlink.statemachine.snapshot.Checkpoint;
+import io.peerlink.statemachine.snapshot.DamagedFileException;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.Iterator;
-import java.util.UUID;
+import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.apache.ratis.grpc.GrpcTlsConfig;
 import org.apache.ratis.grpc.GrpcUtil;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotResult;
 import org.apache.ratis.proto.grpc.RaftServerProtocolServiceGrpc;
+import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.server.leader.LogAppender;
+import org.apache.ratis.server.raftlog.LogProtoUtils;
 import org.apache.ratis.statemachine.SnapshotInfo;
 import org.apache.ratis.thirdparty.io.grpc.ManagedChannel;
 import org.apache.ratis.thirdparty.io.grpc.netty.NettyChannelBuilder;
@@ -39,30 +46,33 @@ public final class CheckpointSender {
 
     private final RouterAddresses addresses;
     private final @Nullable GrpcTlsConfig tls;
+    private final Consumer<DamagedFileException> onDamage;
 
     /**
      * @param tls null for plain text
+     * @param onDamage halts this router
      */
-    public CheckpointSender(RouterAddresses addresses, @Nullable GrpcTlsConfig tls) {
+    public CheckpointSender(
+            RouterAddresses addresses, @Nullable GrpcTlsConfig tls, Consumer<DamagedFileException> onDamage) {
+        this.onDamage = onDamage;
         this.addresses = addresses;
         this.tls = tls;
     }
 
     /** Blocks the appender's thread until the follower has the checkpoint or a later state. */
     void send(LogAppender appender, SnapshotInfo checkpoint) throws IOException, InterruptedException {
+        InstallSnapshotRequestProto.Builder request = header(appender, checkpoint);
         ManagedChannel channel = connect(appender.getFollower());
-        try (TransferHeartbeats heartbeats =
-                new TransferHeartbeats(appender, checkpoint.getTermIndex(), connect(appender.getFollower()))) {
+        try (CheckpointChunks chunks = new CheckpointChunks(files(checkpoint));
+                TransferHeartbeats heartbeats =
+                        new TransferHeartbeats(appender, checkpoint.getTermIndex(), connect(appender.getFollower()))) {
             Replies replies = new Replies(appender, checkpoint, heartbeats);
             StreamObserver<InstallSnapshotRequestProto> stream =
                     RaftServerProtocolServiceGrpc.newStub(channel).installSnapshot(replies);
-            Iterator<InstallSnapshotRequestProto> chunks = appender.newInstallSnapshotRequests(
-                            UUID.randomUUID().toString(), checkpoint)
-                    .iterator();
             int inFlight = 0;
             while (chunks.hasNext() || inFlight > 0) {
                 if (chunks.hasNext() && inFlight < CHUNKS_IN_FLIGHT) {
-                    stream.onNext(chunks.next());
+                    stream.onNext(request.setSnapshotChunk(chunks.next()).build());
                     appender.getFollower().updateLastRpcSendTime(false);
                     inFlight++;
                 } else if (replies.next() == InstallSnapshotResult.ALREADY_INSTALLED) {
@@ -73,9 +83,35 @@ public final class CheckpointSender {
             }
             stream.onCompleted();
             channel.shutdown().awaitTermination(POLL_MS, TimeUnit.MILLISECONDS);
+        } catch (DamagedFileException e) {
+            onDamage.accept(e);
+            throw e;
         } finally {
             channel.shutdownNow();
         }
+    }
+
+    private static Checkpoint files(SnapshotInfo checkpoint) {
+        return new Checkpoint(
+                Objects.requireNonNull(checkpoint.getFiles().get(0).getPath().getParent()),
+                new LogPosition(checkpoint.getTerm(), checkpoint.getIndex()));
+    }
+
+    /**
+     * Returns the fields that all requests of a transfer share. Ratis builds them under the server's lock, which a leader holds while it
+     * steps down and waits for its appenders, so each would wait for the other for 5 s.
+     */
+    // Ratis workaround: step-down-deadlock
+    private static InstallSnapshotRequestProto.Builder header(LogAppender appender, SnapshotInfo checkpoint) {
+        RaftConfiguration routers = appender.getServer().getRaftConf();
+        // This fails if the term has changed, so the configuration is that of this leader.
+        AppendEntriesRequestProto heartbeat = appender.getLeaderState()
+                .newAppendEntriesRequestProto(appender.getFollower(), List.of(), checkpoint.getTermIndex(), 0);
+        return InstallSnapshotRequestProto.newBuilder()
+                .setServerRequest(heartbeat.getServerRequest())
+                .setLeaderTerm(heartbeat.getLeaderTerm())
+                .setLastRaftConfigurationLogEntryProto(
+                        LogProtoUtils.toLogEntryProto(routers, null, routers.getLogEntryIndex()));
     }
 
     private ManagedChannel connect(FollowerInfo follower) {

@@ -68,6 +68,12 @@ public final class CheckpointVerifier implements AutoCloseable {
         }
     }
 
+    /** Halts the router, because a file of a published checkpoint is damaged. Thread-safe. */
+    public void haltDamaged(CheckpointException finding) {
+        suspectDamage();
+        halt.halt(FatalFault.DAMAGED, finding.getMessage() + "; " + DamagedDataException.RECOVERY_HINT, finding);
+    }
+
     private void verifyRest(Path checkpoints, List<Checkpoint.Content> files) {
         try {
             for (Checkpoint.Content file : files) {
@@ -84,8 +90,7 @@ public final class CheckpointVerifier implements AutoCloseable {
         } catch (CheckpointException e) {
             // An interrupt fails the read.
             if (!Thread.currentThread().isInterrupted()) {
-                suspectDamage();
-                halt.halt(FatalFault.DAMAGED, e.getMessage() + "; " + DamagedDataException.RECOVERY_HINT, e);
+                haltDamaged(e);
             }
         }
     }

@@ -1,6 +1,7 @@
 package io.peerlink.server.raft.transport;
 
 import io.peerlink.server.raft.tunnel.TunnelService;
+import java.util.function.Predicate;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
@@ -19,16 +20,22 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Rejects Raft calls and tunnels that are addressed to another Raft id. Ratis does not check this, so a new router at the address
- * of one that lost its disk would vote and acknowledge in its name.
+ * of one that lost its disk would vote and acknowledge in its name. It also rejects the Raft calls of senders that are not trusted yet.
  */
 // Ratis workaround: wrong-target
 public final class TargetIdInterceptor implements ServerInterceptor {
     private static final Status WRONG_TARGET =
             Status.FAILED_PRECONDITION.withDescription("another router now listens at this address");
 
-    private final ByteString ownId;
+    private static final Status UNVERIFIED = Status.UNAVAILABLE.withDescription(
+            "this router was restored, and has not verified that the caller shares its history");
 
-    public TargetIdInterceptor(String raftId) {
+    private final ByteString ownId;
+    private final Predicate<String> isTrusted;
+
+    /** @param isTrusted tests the Raft id of a request's sender */
+    public TargetIdInterceptor(String raftId, Predicate<String> isTrusted) {
+        this.isTrusted = isTrusted;
         this.ownId = RaftPeerId.valueOf(raftId).toByteString();
     }
 
@@ -76,7 +83,10 @@ public final class TargetIdInterceptor implements ServerInterceptor {
             return Status.UNIMPLEMENTED.withDescription(
                     "unknown request type " + message.getClass().getSimpleName());
         }
-        return header.getReplyId().equals(ownId) ? Status.OK : WRONG_TARGET;
+        if (!header.getReplyId().equals(ownId)) {
+            return WRONG_TARGET;
+        }
+        return isTrusted.test(header.getRequestorId().toStringUtf8()) ? Status.OK : UNVERIFIED;
     }
 
     /** Returns the request's header, or null for an unknown request type, whose target cannot be checked. */

@@ -83,6 +83,8 @@ final class RatisTrio implements AutoCloseable {
                 new FollowerPositions(),
                 new ExpeditedRouters(System::nanoTime),
                 new TunnelService(),
+                damage -> {},
+                sender -> true,
                 Optional.empty());
         GrpcConfigKeys.Server.setServicesCustomizer(parameters, (builder, types) -> {
             List.of(faults).forEach(builder::intercept);

@@ -45,6 +45,17 @@ final class TargetIdInterceptorTest {
         assertThat(refusals).containsExactly(Status.Code.UNIMPLEMENTED);
     }
 
+    @Test
+    void refusesARequestOfAnUntrustedSender() {
+        receive(RequestVoteRequestProto.newBuilder()
+                .setServerRequest(to("n1").toBuilder()
+                        .setRequestorId(RaftPeerId.valueOf("old").toByteString()))
+                .build());
+
+        assertThat(delivered).isEmpty();
+        assertThat(refusals).containsExactly(Status.Code.UNAVAILABLE);
+    }
+
     private static RaftRpcRequestProto to(String router) {
         return RaftRpcRequestProto.newBuilder()
                 .setReplyId(RaftPeerId.valueOf(router).toByteString())
@@ -52,7 +63,7 @@ final class TargetIdInterceptorTest {
     }
 
     private void receive(Object request) {
-        new TargetIdInterceptor("n1")
+        new TargetIdInterceptor("n1", sender -> !sender.equals("old"))
                 .interceptCall(new Call(), new Metadata(), (call, headers) -> new ServerCall.Listener<>() {
                     @Override
                     public void onMessage(Object message) {

@@ -41,7 +41,7 @@ final class TunnelClientTest {
             return new Ending(new CompletableFuture<>());
         });
         return service.addTo(NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0)))
-                .intercept(new TargetIdInterceptor(raftId))
+                .intercept(new TargetIdInterceptor(raftId, sender -> true))
                 .addTransportFilter(new ServerTransportFilter() {
                     @Override
                     public Attributes transportReady(Attributes attributes) {
