@@ -84,9 +84,10 @@ final class OverlookedRouterIT {
     /** Restores a backup that lacks the last registration, and checks that only the overlooked routers stop. */
     private void restore(LocalCluster cluster, List<LocalRouter> restored, List<LocalRouter> overlooked)
             throws IOException {
+        register("founder", cluster.servers());
         Path backup = scratch.resolve("backup");
         new ClusterAdmin(cluster.servers(), TestCluster.PATIENCE).backup(backup);
-        register(cluster.servers());
+        register("latecomer", cluster.servers());
         restored.forEach(LocalRouter::kill);
         for (LocalRouter router : restored) {
             Files.move(router.data(), scratch.resolve(router.id() + ".old"));
@@ -104,14 +105,14 @@ final class OverlookedRouterIT {
                 .until(() -> overlooked.stream().noneMatch(LocalRouter::isRunning));
         assertThat(overlooked).allMatch(router -> router.exitStatus() == NOT_WELCOME);
         restored.forEach(OverlookedRouterIT::awaitReady);
-        register(restored.stream().map(LocalRouter::clientAddress).toList());
+        register("latecomer", restored.stream().map(LocalRouter::clientAddress).toList());
     }
 
     /** Registers a name with a new key, which fails if the routers know the name. */
-    private static void register(List<String> servers) {
+    private static void register(String name, List<String> servers) {
         PeerLinkClient.builder()
                 .servers(servers)
-                .identity(Identity.generate("latecomer"))
+                .identity(Identity.generate(name))
                 .connectTimeout(TestCluster.PATIENCE)
                 .build()
                 .connect()
