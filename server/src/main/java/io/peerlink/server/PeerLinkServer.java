@@ -270,7 +270,8 @@ public final class PeerLinkServer implements AutoCloseable {
         raft.listen(clients);
         raft.tunnelService().accept(tunnel -> links.accept(tunnel, endpoint::accept));
         EdgeServer edge = part("edge", new EdgeServer(adapters, api, relay, tls));
-        Readiness readiness = new Readiness(config.routerId(), raft::status, leadership, freeSpace);
+        Readiness readiness =
+                new Readiness(config.routerId(), raft::status, leadership, log::reachesMajority, freeSpace);
         meters.watch(
                 new RouterMeters.Sources(batcher, dispatcher, sweeper, sessions, readiness, clock, tls, operators));
 

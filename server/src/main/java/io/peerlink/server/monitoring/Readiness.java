@@ -6,6 +6,7 @@ import io.peerlink.server.raft.LogUnavailableException;
 import io.peerlink.server.raft.RouterStatus;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -26,9 +27,16 @@ public final class Readiness {
     private final String routerId;
     private final Supplier<RouterStatus> status;
     private final LeaderGate gate;
+    private final BooleanSupplier reachesMajority;
     private final FreeSpace freeSpace;
 
-    public Readiness(String routerId, Supplier<RouterStatus> status, LeaderGate gate, FreeSpace freeSpace) {
+    public Readiness(
+            String routerId,
+            Supplier<RouterStatus> status,
+            LeaderGate gate,
+            BooleanSupplier reachesMajority,
+            FreeSpace freeSpace) {
+        this.reachesMajority = reachesMajority;
         this.routerId = routerId;
         this.status = status;
         this.gate = gate;
@@ -75,6 +83,10 @@ public final class Readiness {
     private Optional<Check> clients() {
         if (gate.isStopping()) {
             return Optional.of(new Check(CLIENTS, false, "the router is shutting down"));
+        }
+        if (gate.isLeading() && !reachesMajority.getAsBoolean()) {
+            // A follower that is receiving a checkpoint keeps the leader in office, but confirms nothing.
+            return Optional.of(new Check(CLIENTS, false, "no majority has confirmed that this router leads"));
         }
         boolean serving = gate.isServing();
         return Optional.of(new Check(

@@ -42,6 +42,7 @@ public final class ClusterLog implements CommandLog, LinearizableReads, LinkHand
 
     private final String self;
     private final long giveUpNanos;
+    private final long staleNanos;
     private final LocalReplica replica;
     private final CommandLog leaderLog;
     private final ClusterFormat format;
@@ -71,6 +72,7 @@ public final class ClusterLog implements CommandLog, LinearizableReads, LinkHand
             RandomGenerator random) {
         this.self = config.routerId();
         this.giveUpNanos = config.raft().giveUpAfter().toNanos();
+        this.staleNanos = config.raft().staleAfter().toNanos();
         this.replica = replica;
         this.leaderLog = leaderLog;
         this.format = format;
@@ -116,6 +118,11 @@ public final class ClusterLog implements CommandLog, LinearizableReads, LinkHand
     /** Returns the leader's id, unless it is unknown or slow to answer. */
     public Optional<String> responsiveLeader() {
         return leader().filter(any -> barrier.unansweredNanos() < DOUBT_NANOS);
+    }
+
+    /** Returns false if no majority has confirmed a read barrier for as long as it takes a follower to become stale. */
+    public boolean reachesMajority() {
+        return barrier.silentNanos() < staleNanos;
     }
 
     /** Returns for how long the oldest proposal has waited, or 0. */

@@ -5,6 +5,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.LongFunction;
@@ -30,6 +31,8 @@ final class ReadBarrier {
     private @Nullable Round next;
     private long requests;
     private boolean failed;
+    /** The time of the first request since the last answer. */
+    private OptionalLong silentSince = OptionalLong.empty();
 
     private record Round(long sinceNanos, CompletableFuture<Void> passed) {}
 
@@ -76,6 +79,7 @@ final class ReadBarrier {
             }
             failed = false;
             request = ++requests;
+            silentSince = OptionalLong.of(silentSince.orElseGet(nanoTime));
         }
         commitIndex.get().whenComplete((index, failure) -> answered(request, index));
     }
@@ -90,6 +94,7 @@ final class ReadBarrier {
                 failed = true;
                 return;
             }
+            silentSince = OptionalLong.empty();
             rounds = List.copyOf(asked);
             asked.clear();
             if (next != null) {
@@ -107,6 +112,11 @@ final class ReadBarrier {
     /** Returns for how long no leader has answered, or 0 if nothing was asked. */
     synchronized long unansweredNanos() {
         return asked.isEmpty() ? 0 : nanoTime.getAsLong() - asked.get(0).sinceNanos();
+    }
+
+    /** Like {@link #unansweredNanos}, but keeps counting when callers time out. */
+    synchronized long silentNanos() {
+        return silentSince.isPresent() ? nanoTime.getAsLong() - silentSince.getAsLong() : 0;
     }
 
     /** Fails the callers that have waited this long, and repeats a request that failed. Call it periodically. */

@@ -58,6 +58,7 @@ final class MonitoringServerTest {
                 "n1",
                 () -> new RouterStatus(Role.LEADER, 3, leader, leader, 1, 1, 0, 1, 0, List.of()),
                 gate,
+                () -> true,
                 new FreeSpace(Path.of("."), 0));
     }
 

@@ -18,6 +18,9 @@ final class ReadinessTest {
     @TempDir
     private Path directory = Path.of("");
 
+    private final LeaderGate gate = new LeaderGate(Optional::empty, () -> 0);
+    private boolean reachesMajority = true;
+
     private static RouterStatus status(Role role, Optional<String> leader, long known, long applied) {
         return new RouterStatus(role, 7, leader, leader, known, known, 0, applied, 0, List.of());
     }
@@ -25,8 +28,7 @@ final class ReadinessTest {
     private List<String> failing(Supplier<RouterStatus> status, long floorBytes) {
         FreeSpace freeSpace = new FreeSpace(directory, floorBytes);
         freeSpace.refresh();
-        Readiness.Report report =
-                new Readiness("n1", status, new LeaderGate(Optional::empty, () -> 0), freeSpace).check();
+        Readiness.Report report = new Readiness("n1", status, gate, () -> reachesMajority, freeSpace).check();
         assertThat(report.ready())
                 .isEqualTo(report.checks().stream()
                         .allMatch(check -> check.ok() || check.name().equals("disk")));
@@ -40,6 +42,16 @@ final class ReadinessTest {
     void aFollowerThatKnowsItsLeaderIsReady() {
         assertThat(failing(() -> status(Role.FOLLOWER, Optional.of("n2"), 2_000, 1_000), 0))
                 .isEmpty();
+    }
+
+    @Test
+    void aLeaderIsReadyOnlyWhileAMajorityConfirmsIt() {
+        Supplier<RouterStatus> leading = () -> status(Role.LEADER, Optional.of("n1"), 5, 5);
+        gate.gained(7);
+        assertThat(failing(leading, 0)).isEmpty();
+
+        reachesMajority = false;
+        assertThat(failing(leading, 0)).containsExactly("clients");
     }
 
     @Test

@@ -64,4 +64,18 @@ final class ReadBarrierTest {
         barrier.check(LIMIT_NANOS);
         assertThat(caller).isCompletedExceptionally();
     }
+
+    @Test
+    void silenceOutlastsTheCallersThatTimedOut() {
+        var timedOut = barrier.await();
+        now.set(LIMIT_NANOS);
+        barrier.check(LIMIT_NANOS);
+        var next = barrier.await();
+        assertThat(timedOut).isCompletedExceptionally();
+        assertThat(barrier.silentNanos()).isEqualTo(LIMIT_NANOS);
+
+        requests.get(1).complete(9L);
+        assertThat(next).as("before the replica has the entry").isNotDone();
+        assertThat(barrier.silentNanos()).isZero();
+    }
 }

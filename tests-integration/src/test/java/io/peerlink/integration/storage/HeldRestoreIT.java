@@ -58,7 +58,8 @@ final class HeldRestoreIT {
                 LocalCluster lost = cluster("lost", 1, endpoint);
                 LocalCluster restored = cluster("restored", 3, endpoint)) {
             WebClient web = start(lost);
-            WebClient ann = await().ignoreExceptionsInstanceOf(AssertionError.class)
+            WebClient ann = await().atMost(TestCluster.PATIENCE)
+                    .ignoreExceptionsInstanceOf(AssertionError.class)
                     .until(() -> web.register("ann"), Objects::nonNull);
             WebClient ben = web.register("ben");
             WebClient eve = web.register("eve");
