@@ -398,6 +398,13 @@ final class CheckerTest {
         assertThat(verdict.unchecked()).doesNotContain("I18 liveness");
     }
 
+    @Test
+    void detectsARefusedInboxAlthoughItAbortsTheRun() {
+        beginWork();
+        add(event(Kind.INBOX_REFUSED, 2).code(Codes.of(ErrorCode.INTERNAL)));
+        assertViolated("I18");
+    }
+
     private void checked(int router, Answer answer, int times) {
         for (int i = 0; i < times; i++) {
             add(ReadinessEvents.checked(router, answer));

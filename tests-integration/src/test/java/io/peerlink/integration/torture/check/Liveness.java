@@ -1,5 +1,6 @@
 package io.peerlink.integration.torture.check;
 
+import io.peerlink.integration.torture.history.Codes;
 import io.peerlink.integration.torture.history.Event;
 import io.peerlink.integration.torture.history.Kind;
 import io.peerlink.integration.torture.history.Names;
@@ -27,6 +28,8 @@ final class Liveness extends Invariant {
             case ATTACHED, ROUTE -> seen.set(event.peer());
             case QUIET -> quiet.set(event.peer());
             case CLIENT_GONE -> killed.computeIfAbsent(event.client(), () -> new long[1])[0] = event.nanos();
+            case INBOX_REFUSED ->
+ violated(() -> Names.peer(event.peer()) + " cannot receive its inbox: " + Codes.error(event.code()));
             case UNSETTLED ->
                 violated(() -> event.other() + " peers had not reached the end of their inbox " + event.number()
                         + " s after the last fault");

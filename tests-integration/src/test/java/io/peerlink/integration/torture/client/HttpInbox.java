@@ -107,11 +107,12 @@ final class HttpInbox {
         }
     }
 
-    private static JsonObject untilAvailable(Supplier<HttpApi.Result> request) {
+    private JsonObject untilAvailable(Supplier<HttpApi.Result> request) {
         HttpApi.Result result = request.get();
         while (result.refusal().equals(Optional.of(ErrorCode.UNAVAILABLE))) {
             result = request.get();
         }
+        result.refusal().ifPresent(code -> witness.get().inboxRefused(code));
         return result.require();
     }
 

@@ -1,5 +1,6 @@
 package io.peerlink.integration.torture.client;
 
+import io.peerlink.client.ErrorCode;
 import io.peerlink.client.ConnectionEvent;
 import io.peerlink.client.ErrorListener;
 import io.peerlink.client.HistoryMessage;
@@ -89,6 +90,10 @@ public final class Witness implements ErrorListener {
         chronicle.write(found(Kind.STORED, stamp, body)
                 .in(Names.conversation(id.conversation()))
                 .place(id.sequence()));
+    }
+
+    void inboxRefused(ErrorCode code) {
+        chronicle.write(event(Kind.INBOX_REFUSED).code(Codes.of(code)));
     }
 
     /** Records that all the peer's requests are settled and its cursor is at the head. */

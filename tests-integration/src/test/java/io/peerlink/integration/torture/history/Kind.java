@@ -111,7 +111,9 @@ public enum Kind {
     /** Router {@code other} gave the answer {@code code} to {@code /readyz}. {@link ReadinessEvents} encodes this kind and the next. */
     READINESS,
     /** Router {@code other} answered a query, which needs a read barrier. */
-    BARRIER_PASSED;
+    BARRIER_PASSED,
+    /** A router refused to read or to confirm the inbox, with the error {@code code}. */
+    INBOX_REFUSED;
 
     @SuppressWarnings("EnumOrdinal") // the constants are append only
     int number() {
