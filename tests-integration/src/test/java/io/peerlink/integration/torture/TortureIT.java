@@ -45,7 +45,8 @@ final class TortureIT {
             "clock-jump",
             "cut-links",
             "kill-any",
-            "pause-any");
+            "pause-any",
+            "damaged-checkpoint");
 
     @Test
     @Execution(ExecutionMode.CONCURRENT)

@@ -29,7 +29,7 @@ final class Liveness extends Invariant {
             case QUIET -> quiet.set(event.peer());
             case CLIENT_GONE -> killed.computeIfAbsent(event.client(), () -> new long[1])[0] = event.nanos();
             case INBOX_REFUSED ->
- violated(() -> Names.peer(event.peer()) + " cannot receive its inbox: " + Codes.error(event.code()));
+                violated(() -> Names.peer(event.peer()) + " cannot receive its inbox: " + Codes.error(event.code()));
             case UNSETTLED ->
                 violated(() -> event.other() + " peers had not reached the end of their inbox " + event.number()
                         + " s after the last fault");

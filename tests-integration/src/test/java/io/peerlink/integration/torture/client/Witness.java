@@ -1,7 +1,7 @@
 package io.peerlink.integration.torture.client;
 
-import io.peerlink.client.ErrorCode;
 import io.peerlink.client.ConnectionEvent;
+import io.peerlink.client.ErrorCode;
 import io.peerlink.client.ErrorListener;
 import io.peerlink.client.HistoryMessage;
 import io.peerlink.client.IncomingMessage;

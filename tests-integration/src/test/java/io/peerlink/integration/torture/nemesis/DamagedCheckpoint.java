@@ -136,23 +136,23 @@ final class DamagedCheckpoint implements Fault {
     /** Starts the damaged router with an empty directory and {@code join-when-empty}, and replaces it under the same id. */
     @Override
     public void heal(Stage stage) {
-        LocalRouter damaged = sender;
-        if (damaged == null) {
+        if (sender == null) {
             return;
         }
-        damaged.kill();
-        RouterFiles.delete(damaged.data());
-        stage.mayHalt().remove(damaged);
+        stage.cluster().forget(sender);
+        RouterFiles.delete(sender.data());
+        // The new configuration names the current members, which earlier faults may have replaced.
+        LocalRouter empty = stage.cluster().prepareSuccessor(sender, sender.id());
         try {
-            String config = Files.readString(damaged.config());
-            Files.writeString(damaged.config(), config + "peerlink.join-when-empty = true\n");
-            damaged.start();
-            Members.awaitAnswer(stage, damaged);
+            String config = Files.readString(empty.config());
+            Files.writeString(empty.config(), config + "peerlink.join-when-empty = true\n");
+            empty.start();
+            Members.awaitAnswer(stage, empty);
             // Without the setting, wiped-router still sees its refusal.
-            Files.writeString(damaged.config(), config);
+            Files.writeString(empty.config(), config);
         } catch (IOException e) {
-            throw new UncheckedIOException("cannot edit " + damaged.config(), e);
+            throw new UncheckedIOException("cannot edit " + empty.config(), e);
         }
-        Members.retryUntilDone(stage.cluster().servers(), admin -> admin.replace(damaged.id()));
+        Members.retryUntilDone(stage.cluster().servers(), admin -> admin.replace(empty.id()));
     }
 }
