@@ -72,7 +72,8 @@ export class PeerLinkClient {
     const client = new PeerLinkClient(options, credentials, http, await identify(http, limits, deadline));
     client.#connection.open();
     if (!(await until(() => client.#state !== undefined, deadline))) {
-      client.#end(client.#connection.lastError ?? unavailable("no router accepted the session in time"));
+      const { refusals, lastError } = client.#connection;
+      client.#end(refusals.latest ?? lastError ?? unavailable("no router accepted the session in time"));
     }
     if (client.#failure) throw client.#failure;
     return client;

@@ -1,4 +1,5 @@
 import { clusterChanged, fromRouter, unavailable, webSocketBlocked } from "./errors.js";
+import { LimitRefusals } from "./limit-refusals.js";
 import { Liveness } from "./liveness.js";
 import { number } from "./messages.js";
 import { backoff } from "./time.js";
@@ -38,6 +39,8 @@ export class Connection {
    * @type {PeerLinkError | undefined}
    */
   lastError;
+  /** The refusals since the last attach. */
+  refusals = new LimitRefusals();
   /** Whether the router at the other end of the stream, which may relay to a newer leader, is of release 0.3.0 or later. */
   splitsFrames = false;
 
@@ -242,6 +245,7 @@ export class Connection {
       this.#incarnation = attached.incarnation;
       this.#setup.credentials.accepted(this.#token);
       this.attached = attached;
+      this.refusals = new LimitRefusals();
       this.#watch();
       this.#listener.attached(attached);
     }
@@ -268,6 +272,7 @@ export class Connection {
       this.#olderRelay = true;
     } else if (this.#isTemporary(error)) {
       this.reconnect(error);
+      if (this.refusals.record(error)) this.#listener.warning(error);
     } else {
       this.#listener.failed(error);
     }

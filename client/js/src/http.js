@@ -44,6 +44,10 @@ import { Webhook } from "./webhooks.js";
 const UPLOAD_BYTES_PER_MS = 4;
 const TIMER_MAX_MS = 2 ** 31 - 1;
 
+/** After these errors, the request goes to the next router. */
+const NOT_EXECUTED = ["NOT_LEADER", "SHUTTING_DOWN"];
+/** After these errors, the caller's next request does. */
+const ROUTER_IN_TROUBLE = ["OUTCOME_UNKNOWN", "OVERLOADED", "STORAGE_LOW"];
 const segment = encodeURIComponent;
 
 /** The HTTP API, without a session. Methods return the JSON of the response. */
@@ -524,8 +528,9 @@ export class HttpApi {
         });
       } catch (error) {
         if (signal?.aborted) throw new PeerLinkError("CLOSED", "the request was aborted");
-        if (error instanceof PeerLinkError && !["NOT_LEADER", "SHUTTING_DOWN"].includes(error.code)) throw error;
-        this.#preferred = (index + 1) % this.#urls.length;
+        const code = error instanceof PeerLinkError ? error.code : undefined;
+        if (!code || NOT_EXECUTED.includes(code) || ROUTER_IN_TROUBLE.includes(code)) this.#preferred = (index + 1) % this.#urls.length;
+        if (code && !NOT_EXECUTED.includes(code)) throw error;
         const foreign = error instanceof ForeignResponse ? error : undefined;
         const reason = `no valid response from ${url.origin}${foreign ? ` (${foreign.message})` : ""}`;
         if (error instanceof PeerLinkError) failure = error;

@@ -2,6 +2,7 @@ import { isCancellation } from "./cancellations.js";
 import { isTransient, PeerLinkError, reasonOf } from "./errors.js";
 import { refusalOf } from "./handlers.js";
 import { awaitLease } from "./leasing.js";
+import { LimitRefusals } from "./limit-refusals.js";
 import { fromJson } from "./messages.js";
 import { isPrintable, positive } from "./options.js";
 import { OrderKeys } from "./order-keys.js";
@@ -286,11 +287,13 @@ export class Worker {
    * @param {AbortSignal} signal
    */
   async #repeat(call, signal) {
+    const refusals = new LimitRefusals();
     for (let failures = 0; ; failures++) {
       try {
         return await call();
       } catch (error) {
         if (!isTransient(error)) throw error;
+        if (error instanceof PeerLinkError && refusals.record(error)) this.#host.report(error);
       }
       await sleep(backoff(failures, 50, 1_000), signal);
     }

@@ -27,6 +27,16 @@ test("does not repeat a change that may have taken effect", async () => {
   assert.deepEqual(ports, ["1"]);
 });
 
+for (const code of ["OUTCOME_UNKNOWN", "OVERLOADED"]) {
+  test(`the request after ${code} goes to the next router`, async () => {
+    const fetch = async ({ port }) => (port === "1" ? Response.json({ code, detail: "", retryable: true }, { status: 503, headers: { "Content-Type": "application/problem+json" } }) : Response.json({}));
+    const api = new HttpApi({ url: ["http://localhost:1", "http://localhost:2"], fetch });
+
+    await assert.rejects(api.createGroup("ops"), { code });
+    await api.createGroup("ops");
+  });
+}
+
 test("a response may take longer than the timeout while it moves", async () => {
   const fetch = async (url, { signal }) => {
     const parts = [...new TextEncoder().encode('{"name":"älice"}')];

@@ -120,11 +120,14 @@ final class SessionClient implements PeerLinkClient {
             if (rejection.isPresent()) {
                 throw rethrown(new ExecutionException(rejection.get()));
             }
+            Optional<PeerLinkException> refusal = parts.session().limitRefusal();
             throw new PeerLinkException(
                     ErrorCode.UNAVAILABLE,
-                    "no leader among " + settings.servers() + " within " + limit.toMillis() + " ms ("
+                    (refusal.isPresent() ? "no router accepted the session" : "no leader among " + settings.servers())
+                            + " within " + limit.toMillis() + " ms ("
                             + parts.session().endpointErrors() + ")",
-                    "Check that a majority of the routers is running and reachable.",
+                    refusal.map(PeerLinkException::hint)
+                            .orElse("Check that a majority of the routers is running and reachable."),
                     true,
                     e);
         } catch (ExecutionException e) {

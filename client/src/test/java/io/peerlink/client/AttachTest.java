@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -256,5 +257,37 @@ class AttachTest extends ClientFixture {
 
         await().untilAsserted(() -> assertThat(events)
                 .containsExactly("Connecting", "Attached", "Lost", "Connecting", "Attached", "Closed"));
+    }
+
+    @Test
+    @Tag("extended")
+    void reportsOnceThatTheRoutersAreFullAndKeepsTrying() {
+        FakeRouter router = router("r1");
+        router.refusal = frame -> frame.hasAttach()
+                ? FakeCluster.error(io.peerlink.protocol.v1.ErrorCode.OVERLOADED, "the cluster is full")
+                : null;
+        List<PeerLinkException> reported = new CopyOnWriteArrayList<>();
+        PeerLinkClient client = start(builder(router).errorListener(new ErrorListener() {
+            @Override
+            public void handlerFailed(IncomingMessage message, Throwable error) {}
+
+            @Override
+            public void failed(PeerLinkException error) {
+                reported.add(error);
+            }
+        }));
+
+        await().until(() -> !reported.isEmpty());
+        int attaches = router.frames(ClientFrame.KindCase.ATTACH).size();
+        await().until(() -> router.frames(ClientFrame.KindCase.ATTACH).size() > attaches);
+        assertThatThrownBy(() -> client.awaitAttached(Duration.ZERO))
+                .hasMessageContaining("the cluster is full")
+                .hasMessageNotContaining("no leader")
+                .isInstanceOfSatisfying(
+                        PeerLinkException.class, e -> assertThat(e.code()).isEqualTo(ErrorCode.UNAVAILABLE));
+        router.refusal = frame -> null;
+
+        client.awaitAttached(Duration.ofSeconds(20));
+        assertThat(reported).extracting(PeerLinkException::code).containsExactly(ErrorCode.OVERLOADED);
     }
 }

@@ -65,7 +65,7 @@ final class LeaderSearch implements Connection.Events {
         /** Called on success. The search has ended, and the owner takes over the connection. */
         void onAttached(Connection connection, String clusterId, Attached attached);
 
-        /** Called when the routers repeatedly reject the supplier's JWTs. The search continues. */
+        /** Called when the routers repeatedly reject the supplier's JWTs, or have no room. The search continues. */
         void onRouterError(PeerLinkException error);
 
         /** Called on a permanent rejection. The search has ended. */
@@ -91,6 +91,7 @@ final class LeaderSearch implements Connection.Events {
     private final UntrustedEndpoints untrusted = new UntrustedEndpoints();
     private final EndpointBackoff endpointBackoff;
     private final EndpointErrors errors;
+    private final LimitRefusals limits;
     private @Nullable Candidate attaching;
     private @Nullable Future<?> timer;
     private @Nullable String except;
@@ -123,6 +124,7 @@ final class LeaderSearch implements Connection.Events {
         this.clock = new SearchClock(platform.nanoTime());
         this.endpointBackoff = new EndpointBackoff(clock, platform.chance());
         this.errors = new EndpointErrors(platform.nanoTime());
+        this.limits = new LimitRefusals(platform.nanoTime());
         this.endpoints = new EndpointSelector(settings.servers(), settings.trust()::followsTo);
     }
 
@@ -146,6 +148,7 @@ final class LeaderSearch implements Connection.Events {
         failedConfigured.clear();
         redirected = false;
         untrusted.clear();
+        limits.clear();
         endpointBackoff.clear();
         endpoints.hint(leaderAddress);
         List<String> first = endpoints.first(lostLeader, platform.chance().getAsDouble()).stream()
@@ -194,6 +197,10 @@ final class LeaderSearch implements Connection.Events {
     /** Returns a human-readable description of why no leader was found yet. Thread-safe. */
     String endpointErrors() {
         return errors.text();
+    }
+
+    Optional<PeerLinkException> limitRefusal() {
+        return limits.recent();
     }
 
     Optional<PeerLinkException> jwtRejection() {
@@ -460,6 +467,9 @@ final class LeaderSearch implements Connection.Events {
         PeerLinkException failure = ErrorMapper.of(error);
         errors.record(candidate.connection.address(), failure.code() + " " + failure.getMessage());
         drop(candidate);
+        if (limits.record(failure)) {
+            owner.onRouterError(failure);
+        }
         if (attaching != null && attaching.connection.address().equals(error.getLeaderAddress())) {
             // This router points to the current candidate, so asking it again soon would yield nothing new.
             endpointBackoff.add(candidate.connection.address());

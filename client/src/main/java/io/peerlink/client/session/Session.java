@@ -294,6 +294,11 @@ public final class Session implements InboxHost, LeaderSearch.Owner, LiveStream.
         return search.jwtRejection();
     }
 
+    /** Returns the limit because of which a router has recently refused the attach, if any. Any thread. */
+    public Optional<PeerLinkException> limitRefusal() {
+        return search.limitRefusal();
+    }
+
     private long now() {
         return platform.nanoTime().getAsLong();
     }
