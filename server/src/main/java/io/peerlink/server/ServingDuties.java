@@ -2,6 +2,7 @@ package io.peerlink.server;
 
 import io.peerlink.relay.v1.LinkStatus;
 import io.peerlink.server.config.ServerConfig;
+import io.peerlink.server.dispatch.WaiterExchange;
 import io.peerlink.server.edge.api.LocalApi;
 import io.peerlink.server.edge.api.RemoteActivity;
 import io.peerlink.server.edge.session.EdgeContext;
@@ -55,6 +56,7 @@ public final class ServingDuties implements ApplyListener {
         this.signals = new SignalExchange(edge.signals(), log.links(), edge.batcher()::clockMs);
         this.drain = api.drain();
         this.heldNanos = thread.nanoTime();
+        WaiterExchange.start(edge.config().routerId(), edge.dispatcher().workers(), log.links());
         log.observe(this::refresh);
     }
 

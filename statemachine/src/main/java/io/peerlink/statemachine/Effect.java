@@ -22,7 +22,10 @@ public sealed interface Effect {
     /** Unconfirmed messages in the peer's inbox ended ahead of its cursor. */
     record MessagesEnded(String peer) implements Effect {}
 
-    /** The entry used the queue and left this many jobs available. It is {@code Long.MAX_VALUE} for a deleted queue. */
+    /**
+     * The entry used the queue and left this many jobs available. It is {@code Long.MAX_VALUE} for a deleted queue, and 0 only if jobs were
+     * available before.
+     */
     record JobsAvailable(String queue, long count) implements Effect {}
 
     /**

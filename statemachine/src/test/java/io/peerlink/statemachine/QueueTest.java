@@ -177,7 +177,7 @@ final class QueueTest {
                 .contains(new Effect.JobsAvailable("jobs", 1));
         assertThat(scenario.apply(lease("w1", "jobs", 7, 1), settle("w1", "jobs", 7, result(Action.RELEASE, 1, 1)))
                         .effects())
-                .isEmpty();
+                .containsExactly(new Effect.JobsAvailable("jobs", 0));
 
         scenario.timeMs += 100;
         assertThat(scenario.apply(Commands.tick(TTL_MS, TTL_MS, 100)).effects())

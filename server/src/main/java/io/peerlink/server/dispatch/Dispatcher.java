@@ -22,7 +22,7 @@ public final class Dispatcher implements AutoCloseable {
     private final ConcurrentHashMap<String, Set<InboxPump>> online = new ConcurrentHashMap<>();
     private final ConcurrentHashMap<String, Set<Runnable>> watchers = new ConcurrentHashMap<>();
     private final AtomicInteger stalledPumps = new AtomicInteger();
-    private final JobWaiters workers = new JobWaiters();
+    private final JobWaiters workers = new JobWaiters(this::execute);
     private final ExecutorService executor;
 
     /** Creates a dispatcher with two pump threads. */
@@ -90,7 +90,12 @@ public final class Dispatcher implements AutoCloseable {
 
     /** Wakes the pumps and waiters that an entry's effects concern. Runs on the apply thread, so it only hands off work. */
     public void onApplied(List<Effect> effects) {
-        if (effects.isEmpty() || (online.isEmpty() && watchers.isEmpty() && workers.isEmpty())) {
+        for (Effect effect : effects) {
+            if (effect instanceof Effect.JobsAvailable jobs) {
+                workers.available(jobs.queue(), jobs.count());
+            }
+        }
+        if (effects.isEmpty() || (online.isEmpty() && watchers.isEmpty())) {
             return;
         }
         if (effects.size() > DIRECT_EFFECTS_MAX) {
@@ -101,7 +106,7 @@ public final class Dispatcher implements AutoCloseable {
             return;
         }
         effects.forEach(this::wakePumps);
-        if (!watchers.isEmpty() || !workers.isEmpty()) {
+        if (!watchers.isEmpty()) {
             execute(() -> effects.forEach(this::wakeWaiters));
         }
     }
@@ -122,8 +127,6 @@ public final class Dispatcher implements AutoCloseable {
     private void wakeWaiters(Effect effect) {
         if (effect instanceof Effect.InboxAppended appended) {
             watchers.getOrDefault(appended.peer(), Set.of()).forEach(Runnable::run);
-        } else if (effect instanceof Effect.JobsAvailable jobs) {
-            workers.available(jobs.queue(), jobs.count());
         } else if (effect instanceof Effect.RequestsAnswered answered && !watchers.isEmpty()) {
             for (long sequence = answered.first(); sequence <= answered.last(); sequence++) {
                 watchers.getOrDefault(answerTo(answered.conversation(), sequence), Set.of())

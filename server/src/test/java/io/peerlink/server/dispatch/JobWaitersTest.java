@@ -7,7 +7,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 final class JobWaitersTest {
-    private final JobWaiters waiters = new JobWaiters();
+    private final JobWaiters waiters = new JobWaiters(Runnable::run);
     private final List<String> attempts = new ArrayList<>();
 
     @Test
@@ -42,11 +42,37 @@ final class JobWaitersTest {
         second.park();
 
         waiters.available("jobs", 1);
-        first.leave(true);
+        first.leave(false);
         second.leave(false);
 
         assertThat(attempts).containsExactly("a", "b");
-        assertThat(waiters.isEmpty()).isTrue();
+        assertThat(waiters.queues()).isEmpty();
+    }
+
+    @Test
+    void leavesAJobToAnEarlierWorkerOfAnotherRouterUntilThatOneLeaves() {
+        waiters.reported("jobs", "n2", List.of(new JobWaiters.Place(7, "n2", 1)), 7);
+        join("a", 1).park();
+
+        waiters.available("jobs", 1);
+        join("newcomer", 1).start();
+        assertThat(attempts).isEmpty();
+        waiters.reported("jobs", "n2", List.of(), 7);
+
+        assertThat(attempts).containsExactly("a", "newcomer");
+    }
+
+    @Test
+    void aWorkerThatLosesAJobKeepsItsPlace() {
+        JobWaiters.Waiter first = join("a", 1);
+        first.park();
+        join("b", 1).park();
+
+        waiters.available("jobs", 1);
+        first.park();
+        waiters.available("jobs", 1);
+
+        assertThat(attempts).containsExactly("a", "a");
     }
 
     private JobWaiters.Waiter join(String name, int jobsMax) {

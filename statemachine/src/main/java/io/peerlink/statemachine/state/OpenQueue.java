@@ -55,7 +55,11 @@ public final class OpenQueue {
     }
 
     private long available() {
-        return record.getNewJobs() + record.getRetryJobs() + record.getTurnJobs();
+        return available(record);
+    }
+
+    private static long available(QueueRecordOrBuilder queue) {
+        return queue.getNewJobs() + queue.getRetryJobs() + queue.getTurnJobs();
     }
 
     public void configure(int maxAttempts, long leaseMs, long backoffMs, boolean paused) {
@@ -278,6 +282,8 @@ public final class OpenQueue {
         }
         if (record.getDeleted() || (available() > 0 && !record.getPaused())) {
             effects.add(new Effect.JobsAvailable(name, record.getDeleted() ? Long.MAX_VALUE : available()));
+        } else if (available(stored) > 0 && !stored.getPaused()) {
+            effects.add(new Effect.JobsAvailable(name, 0));
         }
     }
 }

@@ -1,6 +1,8 @@
 package io.peerlink.server.edge.queue;
 
 import io.peerlink.server.dispatch.JobWaiters;
+import io.peerlink.server.edge.protocol.ErrorKind;
+import io.peerlink.server.edge.protocol.ErrorMapper;
 import io.peerlink.statemachine.Outcome;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -17,6 +19,7 @@ final class JobPoll {
     private final CompletableFuture<Outcome.Leased> result;
     private volatile Outcome.@Nullable Leased empty;
     private volatile boolean timeIsUp;
+    private volatile @Nullable Throwable sentAway;
 
     /**
      * @param result completed by this poll, or from outside to end it
@@ -33,10 +36,20 @@ final class JobPoll {
     }
 
     void start(ScheduledExecutorService timer, long waitMs) {
-        result.whenComplete((leased, failure) -> waiter.leave(failure != null));
+        result.whenComplete((leased, failure) -> waiter.leave(failure == null && leased.exists()));
         Future<?> timeout = timer.schedule(this::onTimeout, waitMs, TimeUnit.MILLISECONDS);
         result.whenComplete((leased, failure) -> timeout.cancel(false));
-        attempt();
+        waiter.start();
+    }
+
+    /** Ends the poll with this failure. If the failure claims that nothing happened, an attempt in progress finishes first. */
+    void end(Throwable failure) {
+        if (ErrorKind.of(ErrorMapper.error(failure).getCode()) == ErrorKind.UNAVAILABLE) {
+            sentAway = failure;
+            onTimeout();
+        } else {
+            result.completeExceptionally(failure);
+        }
     }
 
     private void attempt() {
@@ -46,8 +59,10 @@ final class JobPoll {
         submit.get().whenComplete((leased, failure) -> {
             if (failure != null) {
                 result.completeExceptionally(failure);
-            } else if (leased.exists() || timeIsUp) {
+            } else if (leased.exists()) {
                 result.complete(leased);
+            } else if (timeIsUp) {
+                endWithoutJobs(leased);
             } else {
                 empty = leased;
                 waiter.park();
@@ -62,7 +77,16 @@ final class JobPoll {
     private void onTimeout() {
         timeIsUp = true;
         if (waiter.unpark()) {
-            result.complete(Objects.requireNonNull(empty));
+            endWithoutJobs(Objects.requireNonNull(empty));
+        }
+    }
+
+    private void endWithoutJobs(Outcome.Leased outcome) {
+        Throwable failure = sentAway;
+        if (failure == null) {
+            result.complete(outcome);
+        } else {
+            result.completeExceptionally(failure);
         }
     }
 }

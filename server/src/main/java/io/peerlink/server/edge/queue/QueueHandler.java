@@ -88,10 +88,17 @@ public final class QueueHandler {
                 () -> work(caller, command, Outcome.Leased.class, "repeat the request with the same lease id");
         CompletableFuture<Outcome.Leased> leased = waitMs == 0 ? attempt.get() : new CompletableFuture<>();
         if (waitMs > 0) {
-            polls.sessions().addPoll(caller, leased);
+            CompletableFuture<Void> slot = new CompletableFuture<>();
+            polls.sessions().addPoll(caller, slot);
+            leased.whenComplete((lease, failure) -> slot.complete(null));
             closed.thenRun(() -> leased.cancel(false));
-            new JobPoll(polls.dispatcher().workers(), queue, QueueMapper.jobsMax(request), attempt, leased)
-                    .start(polls.timer(), waitMs);
+            JobPoll poll =
+                    new JobPoll(polls.dispatcher().workers(), queue, QueueMapper.jobsMax(request), attempt, leased);
+            slot.exceptionally(failure -> {
+                poll.end(failure);
+                return null;
+            });
+            poll.start(polls.timer(), waitMs);
         }
         return leased.thenCompose(lease -> lease.jobs().isEmpty()
                         ? CompletableFuture.completedFuture(

@@ -19,7 +19,7 @@ import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 
 /**
- * Exchanges presence and typing with the other routers. A new link carries this router's whole presence table, and then its changes.
+ * Exchanges presence and typing with the other routers. A new link carries this router's online peers and all last-seen times, and then its changes.
  * Typing goes to the routers on which a recipient is online. On a busy link, presence waits and typing is dropped.
  */
 public final class SignalExchange implements LinkHandler {
@@ -84,7 +84,9 @@ public final class SignalExchange implements LinkHandler {
             if (now.getState() == PresenceState.PRESENCE_ONLINE) {
                 message.addOnline(peer);
             } else {
-                message.putOffline(peer, now.getLastSeenMs());
+                message.putOffline(
+                        peer,
+                        Math.max(now.getLastSeenMs(), presence.remote.of(peer).getLastSeenMs()));
             }
         }
         return message;
@@ -110,7 +112,10 @@ public final class SignalExchange implements LinkHandler {
 
     @Override
     public void onOpened(String router) {
-        unsent.put(router, presence.local.peers());
+        Set<String> peers = presence.local.peers();
+        // A restarted router has lost its own last-seen times.
+        peers.addAll(presence.remote.peers());
+        unsent.put(router, peers);
         sendPresence();
     }
 
