@@ -66,6 +66,7 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
@@ -101,6 +102,9 @@ public final class PeerLinkServer implements AutoCloseable {
 
     private final SecureRandom random = new SecureRandom();
     private final Deque<Part> started = new ArrayDeque<>();
+    /** Each closes a client port, but not its connections. */
+    private final List<Runnable> portClosers = new ArrayList<>();
+
     private final SessionRegistry sessions;
     private final Optional<RouterTls> tls;
     private final RouterClient others;
@@ -296,9 +300,10 @@ public final class PeerLinkServer implements AutoCloseable {
         clients.start();
         serving = clients;
         edge.start();
+        portClosers.add(edge::stopAccepting);
         work.execute(Signatures::warmUp);
         if (config.web().port() > 0) {
-            part("web", WebServer.start(adapters, api, tls, meters.web()));
+            portClosers.add(part("web", WebServer.start(adapters, api, tls, meters.web()))::stopAccepting);
         }
         http.ifPresent(opened -> part("http pages", opened.serve(readiness, meters::scrape)));
         // Closes before the adapters, so that relayed sessions get GoingAway.
@@ -482,7 +487,7 @@ public final class PeerLinkServer implements AutoCloseable {
         return closeable;
     }
 
-    /** Hands the leadership and the sessions over to the other routers. Blocks for up to {@code shutdown.drain}. Idempotent. */
+    /** Hands the leadership and the sessions over, and finishes the requests. Blocks for up to {@code shutdown.drain} and 2 s. Idempotent. */
     public synchronized void handOver() {
         if (handedOver) {
             return;
@@ -491,9 +496,13 @@ public final class PeerLinkServer implements AutoCloseable {
         boolean wasLeader = leadership.isLeading();
         boolean transferred = raft.handOver();
         if (serving != null) {
+            long deadlineNanos = System.nanoTime() + drain.toNanos();
             serving.drain()
                     .completeOnTimeout(null, drain.toMillis(), TimeUnit.MILLISECONDS)
                     .join();
+            sessions.goAway("the router is shutting down", raft.otherLeaderAddress());
+            portClosers.forEach(Runnable::run);
+            serving.finishRequests(deadlineNanos);
             // This router may have won an election during the drain.
             transferred |= (transferred || !wasLeader) && raft.handOver();
         }

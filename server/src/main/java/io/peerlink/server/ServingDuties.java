@@ -4,6 +4,7 @@ import io.peerlink.relay.v1.LinkStatus;
 import io.peerlink.server.config.ServerConfig;
 import io.peerlink.server.dispatch.WaiterExchange;
 import io.peerlink.server.edge.api.LocalApi;
+import io.peerlink.server.edge.api.OpenRequests;
 import io.peerlink.server.edge.api.RemoteActivity;
 import io.peerlink.server.edge.session.EdgeContext;
 import io.peerlink.server.edge.session.LeaderGate;
@@ -34,6 +35,9 @@ public final class ServingDuties implements ApplyListener {
     /** The Java SDK pings after 500 ms without a frame, and looks for another router after 1 s. */
     private static final long HOLD_NANOS = TimeUnit.MILLISECONDS.toNanos(400);
 
+    /** In a long election, the routers become stale within about 600 ms of each other. */
+    private static final long STALE_SPREAD_NANOS = TimeUnit.SECONDS.toNanos(1);
+
     private final EdgeContext edge;
     private final LeaderGate gate;
     private final ClusterLog log;
@@ -42,6 +46,8 @@ public final class ServingDuties implements ApplyListener {
     private final BooleanSupplier clockTrusted;
     private final SignalExchange signals;
     private final SessionDrain drain;
+    private final OpenRequests requests;
+    private long freshNanos;
     private long heldNanos;
     private boolean wasStale;
 
@@ -55,7 +61,9 @@ public final class ServingDuties implements ApplyListener {
         this.clockTrusted = clockTrusted;
         this.signals = new SignalExchange(edge.signals(), log.links(), edge.batcher()::clockMs);
         this.drain = api.drain();
+        this.requests = api.requests();
         this.heldNanos = thread.nanoTime();
+        this.freshNanos = heldNanos;
         WaiterExchange.start(edge.config().routerId(), edge.dispatcher().workers(), log.links());
         log.observe(this::refresh);
     }
@@ -76,11 +84,17 @@ public final class ServingDuties implements ApplyListener {
         }
     }
 
-    /** Refuses new sessions and starts to end the others. The future completes when the router may stop. */
+    /** Refuses new sessions and starts to end the others. The future completes when they have ended. */
     public CompletableFuture<Void> drain() {
         gate.stop();
         thread.execute(this::check);
         return edge.sessions().clients() == 0 ? CompletableFuture.completedFuture(null) : drain.drained();
+    }
+
+    /** Blocks while requests are in progress, at most until the deadline. Without another router, no recipient could end their waits. */
+    public void finishRequests(long deadlineNanos) {
+        requests.finish(
+                () -> System.nanoTime() - deadlineNanos >= 0 || edge.placement().isAlone());
     }
 
     private void check() {
@@ -98,8 +112,20 @@ public final class ServingDuties implements ApplyListener {
             LOGGER.info("serving clients: this router is current");
         }
         wasStale = stale;
+        freshNanos = stale ? freshNanos : thread.nanoTime();
+        requests.setCutOff(stale && isCutOff());
         drain.step(stale);
         hold();
+    }
+
+    /**
+     * Returns true if the callers of this stale router would be better served by another. That is not so while it can relay their calls to
+     * the leader, or while it takes part in an election that all routers wait for.
+     */
+    private boolean isCutOff() {
+        RouterStatuses statuses = log.statuses();
+        boolean othersServe = !edge.placement().isAlone() && thread.nanoTime() - freshNanos >= STALE_SPREAD_NANOS;
+        return !statuses.reachesOtherLeader() && (othersServe || !statuses.hearsMajority());
     }
 
     private void hold() {
@@ -122,10 +148,13 @@ public final class ServingDuties implements ApplyListener {
         gate.setReplica(log.freshness().isCurrent() && clockTrusted.getAsBoolean(), log.responsiveLeader());
         RouterStatuses statuses = log.statuses();
         ServerConfig.RouterAddress self = edge.config().self();
-        statuses.publish(LinkStatus.newBuilder()
-                .setLeadingTerm(gate.term())
+        LinkStatus.Builder status = LinkStatus.newBuilder();
+        if (gate.isServing() && !gate.isStopping()) {
+            int freeSlots = edge.sessions().freeSlots();
+            status.setFreeSlots(freeSlots).setAcceptsSessions(freeSlots > 0);
+        }
+        statuses.publish(status.setLeadingTerm(gate.term())
                 .setSessions(edge.sessions().size())
-                .setAcceptsSessions(gate.isServing() && !gate.isStopping())
                 .setHasClients(edge.sessions().clients() > 0 || log.wasUsedRecently())
                 .setListenerAddress(self.listener() ? self.client().toString() : "")
                 .setPrefersListeners(!self.listener() && edge.config().preferListeners())

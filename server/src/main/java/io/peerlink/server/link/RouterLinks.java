@@ -84,6 +84,14 @@ public final class RouterLinks {
                 : link.request(message);
     }
 
+    public boolean isOtherMember(String router) {
+        return others().stream().anyMatch(member -> member.id().equals(router));
+    }
+
+    List<Member> members() {
+        return members.get();
+    }
+
     public boolean isOpen(String router) {
         OutgoingLink link = outgoing.get(router);
         return link != null && link.isOpen();

@@ -2,6 +2,7 @@ package io.peerlink.server.link;
 
 import io.peerlink.relay.v1.LinkMessage;
 import io.peerlink.relay.v1.LinkStatus;
+import io.peerlink.server.raft.RouterStatus.Member;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -51,15 +52,35 @@ public final class RouterStatuses implements LinkHandler {
                 .toList();
     }
 
+    /** Returns true if another router leads, and this one has links in both directions with it. */
+    public boolean reachesOtherLeader() {
+        return leader.filter(known -> links.isOpen(known.id())).isPresent();
+    }
+
+    /** Returns true if this router and those that it hears could elect a leader. */
+    public boolean hearsMajority() {
+        List<Member> voters =
+                links.members().stream().filter(member -> !member.listener()).toList();
+        return 2
+                        * voters.stream()
+                                .filter(voter -> statuses.containsKey(voter.id()))
+                                .count()
+                > voters.size();
+    }
+
     /** Sends this router's status if it is due. Link thread only. */
     public void publish(LinkStatus own) {
         long now = links.thread().nanoTime();
-        if (now - publishedNanos >= PERIOD_NANOS
-                || !of(self).toBuilder().setSessions(own.getSessions()).build().equals(own)) {
+        if (now - publishedNanos >= PERIOD_NANOS || !withoutCounts(of(self)).equals(withoutCounts(own))) {
             publishedNanos = now;
             links.broadcast(LinkMessage.newBuilder().setStatus(own));
             update(self, own);
         }
+    }
+
+    private static LinkStatus withoutCounts(LinkStatus status) {
+        LinkStatus.Builder flags = status.toBuilder().clearSessions();
+        return (status.hasFreeSlots() ? flags.setFreeSlots(0) : flags).build();
     }
 
     @Override

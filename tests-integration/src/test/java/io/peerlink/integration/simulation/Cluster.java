@@ -261,6 +261,11 @@ final class Cluster {
         down(any(seats), scheduler.oneIn(4));
     }
 
+    /** Kills a router, and starts it again within about 2 s. */
+    void restart(Replica replica) {
+        down(seats.get(replicas().indexOf(replica)), false);
+    }
+
     private void down(Seat seat, boolean silently) {
         long away = (20 + scheduler.random().nextInt(2_000)) * MILLI;
         seat.replica.process().kill();

@@ -153,16 +153,27 @@ final class RoamingCaller {
 
     private <Q extends Message, R extends Message> CompletableFuture<R> call(
             VirtualRouter router, Operation<Q, R> operation, Q request, String token) {
+        return call(router, operation, request, "", token)
+                .whenComplete((response, failure) ->
+                        require(!is(failure, ErrorCode.INTERNAL), operation.method(), String.valueOf(failure)));
+    }
+
+    /** Makes a call in the router's process, with a session token or an API token. */
+    static <Q extends Message, R extends Message> CompletableFuture<R> call(
+            VirtualRouter router, Operation<Q, R> operation, Q request, String sessionToken, String apiToken) {
         CallContext context = new CallContext(
-                "", token, ByteString.EMPTY, null, ByteString.EMPTY, peer -> {}, new CompletableFuture<>());
+                sessionToken,
+                apiToken,
+                ByteString.EMPTY,
+                null,
+                ByteString.EMPTY,
+                peer -> {},
+                new CompletableFuture<>());
         return CompletableFuture.completedFuture(request)
                 .thenComposeAsync(
                         sent -> router.api().call(operation, sent, context),
                         task -> router.process().after(0, task))
-                .whenComplete((response, failure) -> {
-                    context.closed().complete(null);
-                    require(!is(failure, ErrorCode.INTERNAL), operation.method(), String.valueOf(failure));
-                });
+                .whenComplete((response, failure) -> context.closed().complete(null));
     }
 
     private static boolean is(@Nullable Throwable failure, ErrorCode code) {

@@ -3,17 +3,47 @@ package io.peerlink.integration.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.protobuf.ByteString;
+import com.google.protobuf.Message;
 import io.peerlink.client.identity.Identity;
 import io.peerlink.integration.torture.history.Names;
+import io.peerlink.protocol.v1.Attach;
+import io.peerlink.protocol.v1.ClientFrame;
+import io.peerlink.protocol.v1.CreateQueue;
+import io.peerlink.protocol.v1.ErrorCode;
+import io.peerlink.protocol.v1.GetSelfRequest;
+import io.peerlink.protocol.v1.Hello;
+import io.peerlink.protocol.v1.JobAction;
+import io.peerlink.protocol.v1.LeaseJobsRequest;
+import io.peerlink.protocol.v1.RegisterRequest;
+import io.peerlink.protocol.v1.Request;
+import io.peerlink.protocol.v1.RouterFrame;
+import io.peerlink.protocol.v1.Send;
+import io.peerlink.protocol.v1.SettleJobsRequest;
+import io.peerlink.protocol.v1.SubmitRequest;
+import io.peerlink.server.edge.api.Operation;
+import io.peerlink.server.edge.api.Operations;
+import io.peerlink.server.edge.protocol.ErrorMapper;
+import io.peerlink.server.edge.session.SessionListener;
+import io.peerlink.server.edge.session.SessionTransport;
+import java.net.SocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Checks the invariants that have a time limit or need a rare order of events. Each scenario must also fail with its planted bug. */
 final class ServingRoutersTest {
@@ -59,6 +89,34 @@ final class ServingRoutersTest {
 
         Replica replica(int number) {
             return cluster.replicas().get(number);
+        }
+
+        <Q extends Message, R extends Message> CompletableFuture<R> call(
+                int router, Operation<Q, R> operation, Q request, String token) {
+            return RoamingCaller.call(cluster.routers().get(router), operation, request, "", token);
+        }
+
+        <R> CompletableFuture<R> await(CompletableFuture<R> call) {
+            for (int waited = 0; !call.isDone() && waited < 20_000; waited++) {
+                pass(1);
+            }
+            assertThat(call).isDone();
+            return call;
+        }
+
+        /** Returns the new peer's API token. */
+        String register(int router, String name) {
+            RegisterRequest request = RegisterRequest.newBuilder().setName(name).build();
+            return await(call(router, Operations.REGISTER, request, "")).join().getToken();
+        }
+
+        void submit(int router, Request.Builder request, String token) {
+            await(call(
+                            router,
+                            Operations.SUBMIT,
+                            SubmitRequest.newBuilder().setRequest(request).build(),
+                            token))
+                    .join();
         }
 
         void pass(long millis) {
@@ -136,5 +194,225 @@ final class ServingRoutersTest {
             assertThat(scene.scheduler.trace().complaint()).isEmpty();
             assertThat(scene.peers).allMatch(VirtualPeer::isSettled);
         });
+    }
+
+    /** The workers of one queue. Each finishes its job at once, and asks for the next. */
+    private static final class Workers {
+        private final Scene scene;
+        private final String token;
+        private final int[] jobs;
+        private long leases;
+
+        /** @param routers the router of each worker */
+        Workers(Scene scene, int... routers) {
+            this.scene = scene;
+            this.token = scene.register(0, "boss");
+            this.jobs = new int[routers.length];
+            scene.submit(
+                    0,
+                    Request.newBuilder().setCreateQueue(CreateQueue.newBuilder().setQueue("jobs")),
+                    token);
+            for (int worker = 0; worker < routers.length; worker++) {
+                work(worker, routers[worker]);
+            }
+            scene.pass(500);
+        }
+
+        private void work(int worker, int router) {
+            LeaseJobsRequest request = LeaseJobsRequest.newBuilder()
+                    .setQueue("jobs")
+                    .setLeaseId(++leases)
+                    .setJobsMax(1)
+                    .setWaitMs(60_000)
+                    .build();
+            scene.call(router, Operations.LEASE_JOBS, request, token).thenAccept(lease -> {
+                jobs[worker] += lease.getJobsCount();
+                SettleJobsRequest.Builder done =
+                        SettleJobsRequest.newBuilder().setQueue("jobs").setLeaseId(lease.getLeaseId());
+                lease.getJobsList()
+                        .forEach(job -> done.addResultsBuilder()
+                                .setAction(JobAction.JOB_CONFIRM)
+                                .setFirstSequence(job.getMessages().getFirstSequence()));
+                scene.call(router, Operations.SETTLE_JOBS, done.build(), token).thenRun(() -> work(worker, router));
+            });
+        }
+
+        /** Sends a job, and returns the milliseconds until a worker has it. */
+        int runOne() {
+            int before = IntStream.of(jobs).sum();
+            scene.submit(
+                    0,
+                    Request.newBuilder().setSend(Send.newBuilder().setTo("jobs").addBodies(ByteString.EMPTY)),
+                    token);
+            int waited = 0;
+            for (; IntStream.of(jobs).sum() == before && waited < 5_000; waited++) {
+                scene.pass(1);
+            }
+            return waited;
+        }
+    }
+
+    @ParameterizedTest
+    @Tag("extended")
+    @CsvSource({"0 0 1 1 2 2, 250", "0 0 1 1 2 2, 0", "0 1 1 1 1 2, 40", "0 0 0 0 0 2, 0"})
+    void idleWorkersOnAllRoutersShareJobsThatArriveSingly(String routers, int pauseMs) {
+        for (int seed = 1; seed <= 3; seed++) {
+            Scene scene = new Scene(seed, null);
+            Workers workers = new Workers(
+                    scene,
+                    Stream.of(routers.split(" ")).mapToInt(Integer::parseInt).toArray());
+
+            for (int job = 0; job < 90; job++) {
+                workers.runOne();
+                scene.pass(pauseMs);
+            }
+
+            assertThat(IntStream.of(workers.jobs))
+                    .as("seed %d: %s", seed, Arrays.toString(workers.jobs))
+                    .allMatch(jobs -> jobs >= 5 && jobs <= 30);
+            assertThat(IntStream.of(workers.jobs).sum()).isEqualTo(90);
+        }
+    }
+
+    @Test
+    void theWorkersOfARouterThatIsCutOffDelayOnlyOneJob() {
+        Scene scene = new Scene(1, null);
+        Workers workers = new Workers(scene, 2, 2, 2, 1);
+
+        scene.cluster.isolate(scene.replica(2), 12_000 * MILLI);
+        List<Integer> delays =
+                IntStream.range(0, 4).mapToObj(job -> workers.runOne()).toList();
+
+        assertThat(delays).allMatch(millis -> millis < 500);
+        assertThat(delays).filteredOn(millis -> millis > 200).hasSizeLessThan(2);
+    }
+
+    @Test
+    void lastSeenTimesSurviveARollingRestart() {
+        Scene scene = new Scene(1, null);
+        scene.await(scene.call(1, Operations.GET_SELF, GetSelfRequest.getDefaultInstance(), scene.register(1, "gone")));
+        scene.pass(6_000);
+        long seenMs = scene.cluster.routers().get(1).lastSeenMs("gone");
+        assertThat(seenMs).isPositive();
+
+        for (int router : List.of(1, 2, 0)) {
+            scene.cluster.restart(scene.replica(router));
+            scene.pass(8_000);
+            assertThat(scene.cluster.routers())
+                    .extracting(each -> each.lastSeenMs("gone"))
+                    .containsOnly(seenMs);
+        }
+    }
+
+    @Test
+    void aSessionTokenIsUnauthenticatedOnlyIfItsRouterSaysSo() {
+        Scene scene = new Scene(1, null);
+        String token = attach(scene, 2, "sam");
+        Function<String, ErrorCode> result = presented -> codeOf(scene.await(RoamingCaller.call(
+                scene.cluster.routers().get(1),
+                Operations.GET_SELF,
+                GetSelfRequest.getDefaultInstance(),
+                presented,
+                "")));
+        assertThat(result.apply(token)).isEqualTo(ErrorCode.ERROR_CODE_UNSPECIFIED);
+        assertThat(Stream.of("x.n1", "x.n2", "x.n9", "x", "").map(result)).containsOnly(ErrorCode.UNAUTHENTICATED);
+
+        scene.network.tunnels().silence("n2", "n3", 10_000 * MILLI);
+        assertThat(result.apply(token)).isEqualTo(ErrorCode.NOT_LEADER);
+    }
+
+    /** Returns the session token of a new peer. */
+    private static String attach(Scene scene, int router, String name) {
+        String apiToken = scene.register(router, name);
+        VirtualProcess process = scene.cluster.routers().get(router).process();
+        CompletableFuture<String> attached = new CompletableFuture<>();
+        SessionListener session = scene.cluster.routers().get(router).api().openSession(new SessionTransport() {
+            @Override
+            public void write(RouterFrame frame) {
+                if (frame.hasAttached()) {
+                    attached.complete(frame.getAttached().getSessionToken());
+                }
+            }
+
+            @Override
+            public void close() {}
+
+            @Override
+            public boolean isWritable() {
+                return true;
+            }
+
+            @Override
+            public void requestNext() {}
+
+            @Override
+            public Executor executor() {
+                return task -> process.after(0, task);
+            }
+
+            @Override
+            public @Nullable SocketAddress remoteAddress() {
+                return null;
+            }
+
+            @Override
+            public ByteString channelBinding() {
+                return ByteString.EMPTY;
+            }
+        });
+        session.onFrame(ClientFrame.newBuilder()
+                .setHello(Hello.newBuilder().setProtocolVersion(1).setName(name).setRelayAtOnce(true))
+                .build());
+        session.onFrame(ClientFrame.newBuilder()
+                .setAttach(Attach.newBuilder().setToken(apiToken))
+                .build());
+        return scene.await(attached).join();
+    }
+
+    @Test
+    void aRouterThatIsCutOffEndsItsCallsWithItsSessions() {
+        Scene scene = new Scene(1, null);
+        String token = scene.register(2, "caller");
+        scene.cluster.isolate(scene.replica(2), 12_000 * MILLI);
+        scene.pass(2_000);
+        CompletableFuture<?> read = scene.call(2, Operations.GET_SELF, GetSelfRequest.getDefaultInstance(), token);
+        CompletableFuture<?> change = scene.call(
+                2,
+                Operations.REGISTER,
+                RegisterRequest.newBuilder().setName("late").build(),
+                "");
+
+        scene.pass(1_250);
+
+        assertThat(codeOf(read)).isEqualTo(ErrorCode.NOT_LEADER);
+        assertThat(codeOf(change)).isEqualTo(ErrorCode.OUTCOME_UNKNOWN);
+        scene.pass(12_000);
+        assertThat(scene.await(scene.call(2, Operations.GET_SELF, GetSelfRequest.getDefaultInstance(), token)))
+                .isCompleted();
+    }
+
+    @Test
+    void callsWaitThroughALongElection() {
+        Scene scene = new Scene(1, null);
+        scene.cluster.raft().deposeIfLeader(scene.replica(0));
+        CompletableFuture<?> change = scene.call(
+                2,
+                Operations.REGISTER,
+                RegisterRequest.newBuilder().setName("patient").build(),
+                "");
+
+        scene.pass(4_500);
+        scene.cluster.raft().elect(scene.replica(1));
+
+        assertThat(scene.await(change)).isCompleted();
+    }
+
+    /** Returns the code of a call that has ended; unspecified if it succeeded. */
+    private static ErrorCode codeOf(CompletableFuture<?> call) {
+        assertThat(call).isDone();
+        return call.handle((response, failure) -> failure == null
+                        ? ErrorCode.ERROR_CODE_UNSPECIFIED
+                        : ErrorMapper.error(failure).getCode())
+                .join();
     }
 }

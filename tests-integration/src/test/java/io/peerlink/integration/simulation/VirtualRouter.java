@@ -140,6 +140,10 @@ final class VirtualRouter {
         return sessions.size();
     }
 
+    long lastSeenMs(String peer) {
+        return signals.unfilteredPresence(peer).getLastSeenMs();
+    }
+
     boolean seesOnline(String peer) {
         return signals.unfilteredPresence(peer).getState() == PresenceState.PRESENCE_ONLINE;
     }

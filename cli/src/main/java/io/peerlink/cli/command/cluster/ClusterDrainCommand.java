@@ -23,6 +23,7 @@ import picocli.CommandLine.Spec;
         header = "Move sessions off a router, for example after a rolling restart.",
         description = {
             "The router ends the sessions gradually, within shutdown.drain, and their clients resume on any router.",
+            "It ends no more sessions than the other routers have room for.",
             "Prints the number of sessions that will end, without waiting. The router still accepts new sessions."
         })
 final class ClusterDrainCommand implements Callable<Integer> {

@@ -17,6 +17,6 @@ public interface ClientApi {
     /** Starts a session and requests its first frame. The adapter reports the transport's events to the result. */
     SessionListener openSession(SessionTransport transport);
 
-    /** Returns true once the router hands its clients over. An adapter then lets its clients retry elsewhere, instead of retrying itself. */
-    boolean isStopping();
+    /** Returns the requests in progress, and whether this router hands its clients over. */
+    OpenRequests requests();
 }

@@ -70,6 +70,7 @@ public final class LocalApi implements ClientApi, BackupApi {
     private final LinearizableReads reads;
     private final ActiveWorkers workers;
     private final SessionDrain drain;
+    private final OpenRequests requests;
     private final Map<String, Handler<Message, ? extends Message>> handlers = new HashMap<>();
     private final @Nullable AdminHandler admin;
 
@@ -110,6 +111,7 @@ public final class LocalApi implements ClientApi, BackupApi {
         this.workers = new ActiveWorkers(context.batcher()::clockMs);
         ServerConfig config = context.config();
         this.drain = new SessionDrain(context.sessions(), context.leadership(), context.placement(), config.drain());
+        this.requests = new OpenRequests(context.leadership(), context.sessions());
         this.mapper = new FrameMapper(config, context.freeSpace()::refusesMessages, context.batcher()::clockMs);
         UnaryAdmission admission = new UnaryAdmission(
                 config.limits(), context.format(), context.batcher(), context.limits(), context.observer(), mapper);
@@ -489,12 +491,10 @@ public final class LocalApi implements ClientApi, BackupApi {
         if (handler == null) {
             return unbound(operation.method());
         }
-        try {
+        return requests.track(operation, () -> {
             requireFormatOfFields(request);
             return handler.handle(request, caller).thenApply(operation::asResponse);
-        } catch (RuntimeException e) {
-            return CompletableFuture.failedFuture(e);
-        }
+        });
     }
 
     /**
@@ -526,8 +526,8 @@ public final class LocalApi implements ClientApi, BackupApi {
     }
 
     @Override
-    public boolean isStopping() {
-        return context.leadership().isStopping();
+    public OpenRequests requests() {
+        return requests;
     }
 
     @Override

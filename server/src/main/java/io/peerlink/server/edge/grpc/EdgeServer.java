@@ -138,11 +138,18 @@ public final class EdgeServer implements AutoCloseable {
                 ready ? ServingStatus.SERVING : ServingStatus.NOT_SERVING);
     }
 
-    /** Stops accepting calls, waits briefly for those in progress, and then cancels the rest. */
+    /** Closes the port and refuses new calls. The calls in progress continue. Idempotent. */
+    public void stopAccepting() {
+        if (!server.isShutdown()) {
+            health.enterTerminalState();
+            server.shutdown();
+        }
+    }
+
+    /** Waits briefly for the calls in progress, and then cancels the rest. */
     @Override
     public void close() {
-        health.enterTerminalState();
-        server.shutdown();
+        stopAccepting();
         try {
             if (!server.awaitTermination(STOP_SECONDS, TimeUnit.SECONDS)) {
                 server.shutdownNow();

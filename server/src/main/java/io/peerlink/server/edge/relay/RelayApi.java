@@ -10,6 +10,7 @@ import io.peerlink.server.edge.api.BackupApi;
 import io.peerlink.server.edge.api.CallContext;
 import io.peerlink.server.edge.api.ClientApi;
 import io.peerlink.server.edge.api.LocalApi;
+import io.peerlink.server.edge.api.OpenRequests;
 import io.peerlink.server.edge.api.Operation;
 import io.peerlink.server.edge.api.Operation.Trait;
 import io.peerlink.server.edge.protocol.ErrorMapper;
@@ -74,8 +75,8 @@ public final class RelayApi implements ClientApi, BackupApi, AutoCloseable {
     }
 
     @Override
-    public boolean isStopping() {
-        return local.isStopping();
+    public OpenRequests requests() {
+        return local.requests();
     }
 
     public RelayContext context() {
@@ -91,13 +92,16 @@ public final class RelayApi implements ClientApi, BackupApi, AutoCloseable {
             return local.call(operation, request, caller);
         }
         int bytes = request.getSerializedSize() + CALL_OVERHEAD_BYTES;
-        return holding(
-                pendingBytes,
-                bytes,
-                () -> route(request, leaderOnly)
-                        .thenCompose(destination -> destination
-                                .map(other -> forward(other, operation, request, caller))
-                                .orElseGet(() -> local.call(operation, request, caller))));
+        return requests()
+                .track(
+                        operation,
+                        () -> holding(
+                                pendingBytes,
+                                bytes,
+                                () -> route(request, leaderOnly)
+                                        .thenCompose(destination -> destination
+                                                .map(other -> forward(other, operation, request, caller))
+                                                .orElseGet(() -> local.call(operation, request, caller)))));
     }
 
     private <Q extends Message, R extends Message> CompletableFuture<R> forward(
@@ -112,6 +116,7 @@ public final class RelayApi implements ClientApi, BackupApi, AutoCloseable {
 
     @Override
     public CompletableFuture<Void> backup(BackupRequest request, CallContext caller, BackupStream.Sink sink) {
+        requests().holdUntil(caller.closed());
         return route(
                         request,
                         !request.getMayLag() && request.getTargetRouterId().isEmpty())

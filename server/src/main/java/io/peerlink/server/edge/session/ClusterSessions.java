@@ -1,8 +1,10 @@
 package io.peerlink.server.edge.session;
 
+import io.peerlink.protocol.v1.ErrorCode;
 import io.peerlink.relay.v1.LinkMessage;
 import io.peerlink.relay.v1.SessionHolder;
 import io.peerlink.server.edge.auth.Principal;
+import io.peerlink.server.edge.protocol.RouterException;
 import io.peerlink.server.link.LinkHandler;
 import io.peerlink.server.link.RouterLinks;
 import io.peerlink.server.raft.LinearizableReads;
@@ -35,14 +37,24 @@ public final class ClusterSessions implements SessionLookup, LinkHandler {
         if (local.isPresent()) {
             return CompletableFuture.completedFuture(local);
         }
+        String router = SessionRegistry.routerOf(token);
+        if (!links.isOtherMember(router)) {
+            return CompletableFuture.completedFuture(Optional.empty());
+        }
         if (!requests.tryAcquire()) {
             return CompletableFuture.failedFuture(new RejectedExecutionException("too many session lookups"));
         }
-        return links.request(
-                        SessionRegistry.routerOf(token),
-                        LinkMessage.newBuilder().setSessionToken(token))
+        return links.request(router, LinkMessage.newBuilder().setSessionToken(token))
                 .thenApply(response -> {
                     requests.release();
+                    // Only a response that the other router sent has a request id.
+                    if (response.getRequestId() == 0 || response.getSessionUnconfirmed()) {
+                        // Every released client repeats a call after this code.
+                        throw new RouterException(
+                                ErrorCode.NOT_LEADER,
+                                "router " + router + ", which has the session, cannot confirm its token now",
+                                "retry shortly, or attach again");
+                    }
                     return Optional.of(response)
                             .filter(LinkMessage::hasSessionHolder)
                             .map(found -> principal(found.getSessionHolder()));
@@ -61,10 +73,13 @@ public final class ClusterSessions implements SessionLookup, LinkHandler {
         // The barrier ends the session if its credential was revoked before the request.
         reads.awaitReadIndex().whenComplete((passed, failure) -> {
             LinkMessage.Builder response = LinkMessage.newBuilder();
-            if (failure == null) {
-                sessions.principalOf(message.getSessionToken())
-                        .ifPresent(peer -> response.setSessionHolder(holder(peer)));
-            }
+            sessions.principalOf(message.getSessionToken()).ifPresent(peer -> {
+                if (failure == null) {
+                    response.setSessionHolder(holder(peer));
+                } else {
+                    response.setSessionUnconfirmed(true);
+                }
+            });
             respond.accept(response);
         });
     }

@@ -54,6 +54,7 @@ public final class PeerStream implements SessionListener {
     private final FrameWriter writer;
     private final @Nullable SocketAddress remote;
     private final ByteString certificate;
+    private final boolean movable;
     private final Future<?> attachTimeout;
     private final Runnable onDecided = this::onDecided;
     private StreamState state = new StreamState.AwaitingHello();
@@ -70,6 +71,7 @@ public final class PeerStream implements SessionListener {
         this.jwts = jwts;
         this.remote = transport.remoteAddress();
         this.certificate = transport.channelBinding();
+        this.movable = transport.isMovable();
         this.writer = new FrameWriter(transport);
         this.attachTimeout = context.timer()
                 .schedule(
@@ -117,7 +119,7 @@ public final class PeerStream implements SessionListener {
             return;
         }
 
-        Optional<String> listener = context.placement().nextListener();
+        Optional<String> listener = movable ? context.placement().nextListener() : Optional.empty();
         if (listener.isPresent()) {
             // Every released client follows this code to another router.
             end(ErrorMapper.notLeader(listener).toBuilder()
@@ -173,8 +175,8 @@ public final class PeerStream implements SessionListener {
             violation("Attach must follow the Challenge, once");
             return;
         }
-        if (!context.sessions().hasRoom()) {
-            end(context.sessions().full());
+        if (!context.sessions().hasRoom(new SessionKey(awaiting.proof().name(), attach.getResumeIncarnation()))) {
+            endAsFull();
             return;
         }
         // A resuming session may replace itself, so it is exempt from this check.
@@ -190,6 +192,10 @@ public final class PeerStream implements SessionListener {
                 end(ErrorMapper.error(ErrorCode.OVERLOADED, "too many clients are attaching", "try again"));
             }
         }
+    }
+
+    private void endAsFull() {
+        end(context.sessions().full(!context.placement().othersAccept()));
     }
 
     private void checkProof(AttachProof proof, Attach attach) {
@@ -248,12 +254,19 @@ public final class PeerStream implements SessionListener {
     }
 
     private void onAuthenticated(StreamState.AwaitingLeader waiting, Principal caller) {
+        // Attaches share a log entry, so a burst would pass a mere check before any of its sessions counts.
+        if (!context.sessions()
+                .reserve(new SessionKey(caller.peer(), waiting.attach().getResumeIncarnation()))) {
+            endAsFull();
+            return;
+        }
         // A revocation can be applied after OpenSession but before its outcome arrives, so the stream is indexed first.
         CredentialHolders.Holder holder = context.sessions().holders().add(caller, this::onAccessEnded);
         if (transition(waiting, new StreamState.Attaching(caller, holder))) {
             open(caller, waiting.attach());
         } else {
             holder.release();
+            context.sessions().unreserve();
         }
     }
 
@@ -309,6 +322,7 @@ public final class PeerStream implements SessionListener {
         context.limits().connections().attached(remote, key.peer());
         context.limits().connections().countSessions(remote, 1);
         Optional<String> given = context.sessions().add(key, this);
+        context.sessions().unreserve();
         if (given.isEmpty()) {
             return;
         }
@@ -386,6 +400,10 @@ public final class PeerStream implements SessionListener {
                 : Optional.empty();
     }
 
+    boolean isMovable() {
+        return movable;
+    }
+
     void hold() {
         if (state() instanceof StreamState.Open open) {
             open.session().hold();
@@ -454,6 +472,7 @@ public final class PeerStream implements SessionListener {
         context.leadership().forget(onDecided);
         if (before instanceof StreamState.Attaching attaching) {
             attaching.holder().release();
+            context.sessions().unreserve();
         } else if (before instanceof StreamState.Open open) {
             open.holder().release();
             context.limits().connections().countSessions(remote, -1);

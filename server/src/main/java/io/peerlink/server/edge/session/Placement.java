@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 /**
  * Steers the clients that greet several routers and attach to the first that challenges them. A router that is not preferred delays its
  * challenge. A small cluster prefers the leader, which saves its clients a round trip. A large one prefers routers with few sessions.
- * A voter with {@code prefer-listeners} redirects sessions while a listener accepts them. Thread-safe.
+ * A voter with {@code prefer-listeners} redirects sessions while a listener has room for them. Thread-safe.
  */
 public final class Placement {
     /** It exceeds the 250 ms for which the Java SDK tries only some of its addresses. */
@@ -24,15 +24,19 @@ public final class Placement {
     private volatile boolean overloaded;
     private volatile boolean alone = true;
 
-    private volatile boolean leaderRedirects;
+    private volatile boolean full;
+    private volatile boolean othersAccept;
+    private volatile boolean leaderDeclines;
+    private volatile long roomElsewhere;
+    private volatile long listenerShare;
     private volatile List<String> redirectTargets = List.of();
     private final AtomicInteger redirects = new AtomicInteger();
 
     public void update(LinkStatus own, List<LinkStatus> others) {
         List<LinkStatus> accepting =
                 others.stream().filter(LinkStatus::getAcceptsSessions).toList();
-        List<String> listeners = Stream.concat(
-                        Stream.of(own).filter(LinkStatus::getAcceptsSessions), accepting.stream())
+        List<String> listeners = Stream.concat(Stream.of(own), others.stream())
+                .filter(router -> roomOf(router) > 0)
                 .map(LinkStatus::getListenerAddress)
                 .filter(address -> !address.isEmpty())
                 .sorted()
@@ -42,11 +46,52 @@ public final class Placement {
                 accepting.stream().filter(redirecting.negate()).toList();
         long total = own.getSessions()
                 + sharing.stream().mapToLong(LinkStatus::getSessions).sum();
-        alone = accepting.isEmpty();
+        alone = others.stream().noneMatch(router -> router.getAcceptsSessions() || router.hasFreeSlots());
+        othersAccept = !accepting.isEmpty();
+        full = own.hasFreeSlots() && own.getFreeSlots() == 0;
         crowded = total >= CROWD_SESSIONS;
         overloaded = crowded && own.getSessions() > SHARE_MAX * total / (sharing.size() + 1);
-        leaderRedirects = accepting.stream().filter(redirecting).anyMatch(router -> router.getLeadingTerm() > 0);
+        leaderDeclines = others.stream()
+                .filter(router -> router.getLeadingTerm() > 0)
+                .anyMatch(leader -> redirecting.test(leader) || !leader.getAcceptsSessions());
         redirectTargets = redirecting.test(own) ? listeners : List.of();
+        // A voter that prefers listeners would return a listener's sessions at once.
+        roomElsewhere = roomOf(sharing, router -> !(isListener(own) && router.getPrefersListeners()));
+        long otherMovers = others.stream()
+                .filter(router -> redirecting.test(router) && router.getSessions() > 0)
+                .count();
+        listenerShare = roomOf(others, Placement::isListener) / (otherMovers + 1);
+    }
+
+    private static boolean isListener(LinkStatus router) {
+        return !router.getListenerAddress().isEmpty();
+    }
+
+    private static long roomOf(List<LinkStatus> routers, Predicate<LinkStatus> counted) {
+        return routers.stream().filter(counted).mapToLong(Placement::roomOf).sum();
+    }
+
+    /** A router whose disk is low would refuse the messages of its sessions. One that reports no slots is assumed to have room. */
+    private static long roomOf(LinkStatus router) {
+        if (!router.getAcceptsSessions() || router.getDiskLow()) {
+            return 0;
+        }
+        return router.hasFreeSlots() ? router.getFreeSlots() : Integer.MAX_VALUE;
+    }
+
+    /** Returns true if another router is known to have a free slot. */
+    boolean othersAccept() {
+        return othersAccept;
+    }
+
+    /** Returns how many sessions the other routers can take and keep. */
+    long roomElsewhere() {
+        return roomElsewhere;
+    }
+
+    /** Returns how many of the listeners' free slots this voter may fill. The voters that have sessions get equal shares. */
+    long listenerShare() {
+        return listenerShare;
     }
 
     /** Returns true if this router leaves all sessions to the listeners. */
@@ -67,8 +112,8 @@ public final class Placement {
         return crowded;
     }
 
-    /** Returns true if no other router is known to accept sessions. */
-    boolean isAlone() {
+    /** Returns true if no other router is known to serve clients and to keep running. */
+    public boolean isAlone() {
         return alone;
     }
 
@@ -79,6 +124,6 @@ public final class Placement {
         // A client that lost another router is waiting with its messages.
         boolean displaced =
                 !hello.getLostLeader().isEmpty() && !hello.getLostLeader().equals(ownAddress);
-        return !displaced && (crowded ? overloaded : !leading && !leaderRedirects);
+        return full || (!displaced && (crowded ? overloaded : !leading && !leaderDeclines));
     }
 }

@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 
 /** Ends sessions and polls gradually, so that their clients do not all attach to the other routers at once. Link thread only. */
 public final class SessionDrain {
@@ -13,6 +14,9 @@ public final class SessionDrain {
     public static final long STEP_MS = 100;
 
     private static final int PER_STEP_MIN = 20;
+
+    /** A moved session shows in the listener's status within about 2 s: it must attach, and a status comes every second. */
+    private static final int UNREPORTED_STEPS = 20;
 
     private final SessionRegistry sessions;
     private final LeaderGate leadership;
@@ -22,6 +26,10 @@ public final class SessionDrain {
     /** An operator's request that the next step takes up; 0 if there is none. */
     private final AtomicInteger requested = new AtomicInteger();
 
+    /** The sessions that each of the last steps moved to the listeners. */
+    private final int[] moved = new int[UNREPORTED_STEPS];
+
+    private int step;
     private int perStep;
     private int toShed;
     private int shedPerStep;
@@ -41,7 +49,7 @@ public final class SessionDrain {
     /**
      * Starts to end this many sessions, in place of an unfinished earlier request. Any thread may call this.
      *
-     * @return the number that will end, which is lower if the router has fewer
+     * @return the number that will end, which is lower if the router has fewer, or the others have less room
      */
     public int shed(int count) {
         if (count < 1) {
@@ -53,13 +61,22 @@ public final class SessionDrain {
                     "no other router accepts sessions",
                     "check the routers with: peerlink cluster status");
         }
-        int accepted = Math.min(count, sessions.size());
+        long room = placement.roomElsewhere();
+        if (room == 0) {
+            throw new RouterException(
+                    ErrorCode.CHANGE_REFUSED,
+                    "no other router has room for the sessions (limits.sessions, disk-free-min, prefer-listeners)",
+                    "add a router, or raise limits.sessions; check the routers with: peerlink cluster status");
+        }
+        int accepted = (int) Math.min(room, Math.min(count, sessions.size()));
         requested.set(accepted);
         return accepted;
     }
 
     /** Ends the next portion if this router stops, is stale, sheds sessions or leaves them to the listeners. */
     public void step(boolean stale) {
+        step = (step + 1) % moved.length;
+        moved[step] = 0;
         if (leadership.isStopping()) {
             if (sendAway("the router is shutting down") < perStep || placement.isAlone()) {
                 drained.complete(null);
@@ -69,12 +86,19 @@ public final class SessionDrain {
             toShed = 0;
             sendAway("this router cannot confirm that its state is current");
         } else if (placement.redirects() && sessions.size() > 0) {
-            perStep = Math.max(perStep, portionOf(sessions.size()));
-            sessions.goAway(
-                    Math.min(perStep, sessions.size()), "a listener accepts sessions again", placement.nextListener());
+            moveToListener();
         } else {
             perStep = 0;
             shedPortion();
+        }
+    }
+
+    private void moveToListener() {
+        perStep = Math.max(perStep, portionOf(sessions.size()));
+        long fitting = Math.min(
+                perStep, placement.listenerShare() - IntStream.of(moved).sum());
+        if (fitting > 0) {
+            moved[step] = sessions.move((int) fitting, "a listener has room for the session", placement.nextListener());
         }
     }
 
@@ -91,10 +115,11 @@ public final class SessionDrain {
             toShed = request;
             shedPerStep = portionOf(request);
         }
-        toShed = placement.isAlone() ? 0 : Math.min(toShed, sessions.size());
+        toShed = placement.roomElsewhere() == 0 ? 0 : Math.min(toShed, sessions.size());
         if (toShed > 0) {
-            toShed -= sessions.goAway(
-                    Math.min(toShed, shedPerStep), "an operator is rebalancing the sessions", Optional.empty());
+            int portion = Math.min(toShed, shedPerStep);
+            sessions.move(portion, "an operator is rebalancing the sessions", Optional.empty());
+            toShed -= portion;
         }
     }
 

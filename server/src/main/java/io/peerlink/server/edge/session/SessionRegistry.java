@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The sessions attached to this router. {@code limits.sessions} bounds their total, and {@code limits.sessions-per-peer} the number per
- * peer. Concurrent attaches may slightly exceed these limits. Thread-safe.
+ * peer. Thread-safe. This object's lock makes the check of a limit and the addition one step.
  */
 public final class SessionRegistry {
     private static final int IDLE_PING_MS_MIN = 1_000;
@@ -43,6 +43,9 @@ public final class SessionRegistry {
     private final Map<CredentialHolders.Holder, CompletableFuture<?>> polls = new ConcurrentHashMap<>();
     /** The number of sessions and polls per peer. */
     private final ConcurrentHashMap<String, Integer> byPeer = new ConcurrentHashMap<>();
+
+    /** The slots that attaches in progress hold. */
+    private int reserved;
 
     /**
      * A session's identity in the state machine. It implements equals and hashCode by hand, because the generated methods bootstrap classes
@@ -76,8 +79,25 @@ public final class SessionRegistry {
         return holders;
     }
 
-    boolean hasRoom() {
-        return clients() < sessionsMax;
+    /** Returns how many more sessions and polls this router can take. */
+    public synchronized int freeSlots() {
+        return Math.max(0, sessionsMax - reserved - clients());
+    }
+
+    /** Returns true if a slot is free, or if the attach would replace a session on this router. */
+    boolean hasRoom(SessionKey resumed) {
+        return freeSlots() > 0 || byKey.containsKey(resumed);
+    }
+
+    /** Holds a slot for an attach, if it {@link #hasRoom}. {@link #unreserve} must follow once the session is added or has failed. */
+    synchronized boolean reserve(SessionKey resumed) {
+        boolean room = hasRoom(resumed);
+        reserved += room ? 1 : 0;
+        return room;
+    }
+
+    synchronized void unreserve() {
+        reserved--;
     }
 
     /** Returns true if the peer is below its session limit. */
@@ -109,7 +129,7 @@ public final class SessionRegistry {
             }
             other = byKey.putIfAbsent(key, stream);
         }
-        if (other == null && !hasRoomFor(key.peer())) {
+        if (!countForPeer(key.peer(), other != null)) {
             byKey.remove(key, stream);
             stream.end(tooMany());
             return Optional.empty();
@@ -117,22 +137,33 @@ public final class SessionRegistry {
         ByteString bytes = AttachProof.randomBytes(random);
         String token = Base64.getUrlEncoder().withoutPadding().encodeToString(bytes.toByteArray()) + "." + routerId;
         byToken.put(token, stream);
-        byPeer.merge(key.peer(), 1, Integer::sum);
         return Optional.of(token);
+    }
+
+    private synchronized boolean countForPeer(String peer, boolean replaces) {
+        boolean room = replaces || hasRoomFor(peer);
+        if (room) {
+            byPeer.merge(peer, 1, Integer::sum);
+        }
+        return room;
     }
 
     /** Tracks a waiting long poll until it completes. Throws {@link RouterException} if a session limit is reached. */
     public void addPoll(Principal caller, CompletableFuture<?> result) {
-        if (!hasRoom()) {
-            throw new RouterException(full());
-        }
-        if (!hasRoomFor(caller.peer())) {
-            throw new RouterException(tooMany());
+        synchronized (this) {
+            // A session cannot take its polls to another router, so on a full one its worker would never get a job.
+            if (freeSlots() == 0 && (caller.incarnation() == 0 || polls.size() >= sessionsMax)) {
+                throw new RouterException(full(false));
+            }
+            if (!countForPeer(caller.peer(), false)) {
+                throw new RouterException(tooMany());
+            }
+            reserved++;
         }
         CredentialHolders.Holder holder = holders.add(
                 caller, reason -> result.completeExceptionally(new RouterException(ErrorMapper.error(reason))));
         polls.put(holder, result);
-        byPeer.merge(caller.peer(), 1, Integer::sum);
+        unreserve();
         result.whenComplete((response, failure) -> {
             holder.release();
             polls.remove(holder);
@@ -144,11 +175,15 @@ public final class SessionRegistry {
         byPeer.computeIfPresent(peer, (any, count) -> count == 1 ? null : count - 1);
     }
 
-    Error full() {
+    /** @param everywhere whether no other router has room either */
+    Error full(boolean everywhere) {
         return ErrorMapper.error(
                 ErrorCode.OVERLOADED,
-                "too many sessions on this router" + ErrorMapper.limit(sessionsMax, "limits.sessions"),
-                "try again later");
+                (everywhere ? "the cluster is full: " : "") + "too many sessions on this router"
+                        + ErrorMapper.limit(sessionsMax, "limits.sessions"),
+                everywhere
+                        ? "try again later; an operator can raise limits.sessions or add a router"
+                        : "try another router, or try again later");
     }
 
     Error tooMany() {
@@ -247,9 +282,23 @@ public final class SessionRegistry {
     int goAway(int most, String reason, Optional<String> leaderAddress) {
         List<PeerStream> streams = byToken.values().stream().limit(most).toList();
         streams.forEach(stream -> stream.goAway(reason, leaderAddress));
-        List<CompletableFuture<?>> waiting =
-                polls.values().stream().limit(most - streams.size()).toList();
-        waiting.forEach(poll -> poll.completeExceptionally(new RouterException(ErrorMapper.notLeader(leaderAddress))));
-        return streams.size() + waiting.size();
+        return streams.size() + endPolls(most - streams.size(), ErrorMapper.notLeader(leaderAddress));
+    }
+
+    /** Fails at most this many polls, and returns their number. */
+    public int endPolls(int most, Error error) {
+        List<CompletableFuture<?>> waiting = polls.values().stream().limit(most).toList();
+        waiting.forEach(poll -> poll.completeExceptionally(new RouterException(error)));
+        return waiting.size();
+    }
+
+    /** Ends at most this many sessions whose clients can attach to another router, and returns their number. */
+    int move(int most, String reason, Optional<String> address) {
+        List<PeerStream> streams = byToken.values().stream()
+                .filter(PeerStream::isMovable)
+                .limit(most)
+                .toList();
+        streams.forEach(stream -> stream.goAway(reason, address));
+        return streams.size();
     }
 }

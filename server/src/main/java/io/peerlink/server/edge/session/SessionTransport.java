@@ -38,4 +38,9 @@ public interface SessionTransport {
     default boolean acceptsHeartbeats() {
         return true;
     }
+
+    /** Returns false if the adapter itself is the client, and so cannot attach to another router. */
+    default boolean isMovable() {
+        return true;
+    }
 }

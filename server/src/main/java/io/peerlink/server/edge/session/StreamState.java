@@ -18,7 +18,7 @@ sealed interface StreamState {
     /** The signature, if any, is valid, and the stream waits until a leader is known. */
     record AwaitingLeader(String name, Attach attach) implements StreamState {}
 
-    /** The session is being opened through the log. */
+    /** The session is being opened through the log, and holds a reserved slot. */
     record Attaching(Principal caller, CredentialHolders.Holder holder) implements StreamState {}
 
     /** The session is attached. */

@@ -42,10 +42,15 @@ public final class WebServer implements AutoCloseable {
     private static final long START_SECONDS = 60;
     private static final long STOP_SECONDS = 2;
 
+    private final ConnectionAcceptor acceptor;
     private final Vertx vertx;
 
-    private WebServer(Vertx vertx) {
-        this.vertx = vertx;
+    private WebServer(AdapterContext context) {
+        this.acceptor = new ConnectionAcceptor(context);
+        this.vertx = Vertx.builder()
+                .with(vertxOptions().setEventLoopPoolSize(EVENT_LOOPS))
+                .withTransport(acceptor)
+                .build();
     }
 
     /**
@@ -67,7 +72,7 @@ public final class WebServer implements AutoCloseable {
                 config.registration(),
                 observer);
         List<Route> routes = Routes.all();
-        WebServer server = new WebServer(vertx(context));
+        WebServer server = new WebServer(context);
         // Vert.x refuses to deploy one instance on several event loops.
         Supplier<Deployable> listeners = () -> loop -> {
             RequestRouter router = new RequestRouter(server.vertx, services, routes);
@@ -89,13 +94,6 @@ public final class WebServer implements AutoCloseable {
             throw new IOException("cannot listen on web.port " + config.web().port() + ": " + e.getMessage(), e);
         }
         return server;
-    }
-
-    private static Vertx vertx(AdapterContext context) {
-        return Vertx.builder()
-                .with(vertxOptions().setEventLoopPoolSize(EVENT_LOOPS))
-                .withTransport(new ConnectionAcceptor(context))
-                .build();
     }
 
     static VertxOptions vertxOptions() {
@@ -137,6 +135,11 @@ public final class WebServer implements AutoCloseable {
             Thread.currentThread().interrupt();
             throw new IOException("interrupted", e);
         }
+    }
+
+    /** Closes the port. The requests in progress continue. */
+    public void stopAccepting() {
+        acceptor.stopAccepting();
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.peerlink.server.edge.session;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.google.protobuf.ByteString;
@@ -13,19 +14,32 @@ import io.peerlink.protocol.v1.ErrorCode;
 import io.peerlink.protocol.v1.Hello;
 import io.peerlink.protocol.v1.Ping;
 import io.peerlink.protocol.v1.RouterFrame;
+import io.peerlink.relay.v1.LinkMessage;
 import io.peerlink.server.edge.auth.AttachProof;
+import io.peerlink.server.edge.auth.Principal;
+import io.peerlink.server.link.LinkThread;
+import io.peerlink.server.link.RouterLinks;
+import io.peerlink.server.raft.LinearizableReads;
+import io.peerlink.server.raft.NotLeaderException;
+import io.peerlink.server.raft.tunnel.Tunnel;
 import io.peerlink.statemachine.Effect;
 import io.peerlink.statemachine.Outcome;
 import io.peerlink.statemachine.Rejection;
+import io.peerlink.statemachine.StateView;
 import java.net.InetSocketAddress;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
 import java.security.Signature;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
 /** Tests the attach handshake, including its log commands. */
@@ -51,13 +65,27 @@ final class PeerStreamTest extends EdgeFixture {
     }
 
     private void register() throws GeneralSecurityException {
-        Challenge challenge = client.sent.get(0).getChallenge();
+        attach(stream, client, 0);
+    }
+
+    /** Starts the attach of another stream, and returns its client. */
+    private RecordedTransport attachAnother(long incarnation) throws GeneralSecurityException {
+        RecordedTransport other = new RecordedTransport();
+        stream = new PeerStream(context, mapper, jwts, other);
+        hello();
+        attach(stream, other, incarnation);
+        return other;
+    }
+
+    private void attach(PeerStream to, RecordedTransport from, long incarnation) throws GeneralSecurityException {
+        Challenge challenge = from.sent.get(0).getChallenge();
         Signature signature = Signature.getInstance("Ed25519");
         signature.initSign(keys.getPrivate());
         signature.update(new AttachProof(challenge.getClusterId(), "alice", challenge.getNonce(), ByteString.EMPTY)
                 .signedBytes(publicKey));
-        stream.onFrame(ClientFrame.newBuilder()
+        to.onFrame(ClientFrame.newBuilder()
                 .setAttach(Attach.newBuilder()
+                        .setResumeIncarnation(incarnation)
                         .setPublicKey(publicKey)
                         .setSignature(ByteString.copyFrom(signature.sign()))
                         .setRegister(true))
@@ -324,5 +352,82 @@ final class PeerStreamTest extends EdgeFixture {
 
         assertThat(intervals).containsAllEntriesOf(Map.of(999, 0, 1_000, 1_000, 9_000, 9_000, 11_000, 10_000));
         assertThat(client.sent.get(0).getPong().getIdlePingMs()).isEqualTo(10_000);
+    }
+
+    @Test
+    void anAttachInProgressHoldsTheLastSlotUntilItEnds() throws Exception {
+        attachToALeader();
+        PeerStream first = stream;
+
+        assertThat(attachAnother(0).sent)
+                .last()
+                .satisfies(frame -> assertThat(frame.getError().getMessage()).contains("the cluster is full"));
+        assertThatThrownBy(() -> context.sessions().addPoll(Principal.ofKey("bob"), new CompletableFuture<>()))
+                .hasMessageContaining("limits.sessions");
+        first.onClosed();
+        assertThat(attachAnother(0).ended).isNotDone();
+    }
+
+    @Test
+    void aSessionResumesOnAFullRouterInItsOwnSlot() throws Exception {
+        attachToALeader();
+        log.answer(new Outcome.Registered(true), new Outcome.SessionOpened(3, 0, 0, 0, 0));
+        await().until(() -> client.sent.size() == 2);
+
+        RecordedTransport resumed = attachAnother(3);
+        assertThat(resumed.ended).isNotDone();
+        await().until(batcher::appendNext);
+        log.answer(new Outcome.Registered(false), new Outcome.SessionOpened(3, 0, 0, 0, 0));
+
+        await().until(() -> resumed.sent.size() == 2);
+        assertThat(resumed.sent.get(1).hasAttached()).isTrue();
+        assertThat(context.sessions().size()).isOne();
+    }
+
+    @Test
+    void theSessionsOfAFullRouterCanStillWaitForJobsAndReplies() {
+        context.sessions().add(new SessionRegistry.SessionKey("alice", 3), stream);
+        Principal worker = Principal.ofKey("alice").inSession(3);
+
+        context.sessions().addPoll(worker, new CompletableFuture<>());
+
+        assertThatThrownBy(() -> context.sessions().addPoll(worker, new CompletableFuture<>()))
+                .hasMessageContaining("limits.sessions");
+    }
+
+    @Test
+    void aFailedBarrierDoesNotReportASessionTokenAsUnknown() throws Exception {
+        attachToALeader();
+        log.answer(new Outcome.Registered(true), new Outcome.SessionOpened(3, 0, 0, 0, 0));
+        await().until(() -> client.sent.size() == 2);
+        LinearizableReads noLeader = new LinearizableReads() {
+            @Override
+            public CompletableFuture<Void> awaitReadIndex() {
+                return CompletableFuture.failedFuture(new NotLeaderException(Optional.empty()));
+            }
+
+            @Override
+            public <T> T read(Function<StateView, T> query) {
+                throw new AssertionError("nothing is read");
+            }
+        };
+        List<LinkMessage.KindCase> responses = new ArrayList<>();
+
+        try (LinkThread thread = new LinkThread()) {
+            Tunnel.Dialer never = (router, first, listener) -> {
+                throw new AssertionError("nothing is dialled");
+            };
+            RouterLinks links = new RouterLinks(config, "n1", OptionalLong::empty, List::of, never, thread);
+            ClusterSessions lookups = new ClusterSessions(context.sessions(), links, noLeader);
+            for (String token : List.of(client.sent.get(1).getAttached().getSessionToken(), "unknown.n1")) {
+                lookups.onMessage(
+                        "n2",
+                        LinkMessage.newBuilder().setSessionToken(token).build(),
+                        response -> responses.add(response.getKindCase()));
+            }
+        }
+
+        assertThat(responses)
+                .containsExactly(LinkMessage.KindCase.SESSION_UNCONFIRMED, LinkMessage.KindCase.KIND_NOT_SET);
     }
 }

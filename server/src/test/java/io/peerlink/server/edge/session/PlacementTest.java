@@ -59,4 +59,29 @@ final class PlacementTest {
                 List.of(Statuses.leaderPreferringListeners(), Statuses.listener("b", other)));
         assertThat(placement.delays(Hello.getDefaultInstance(), false, "self")).isEqualTo(delayed);
     }
+
+    @Test
+    void aVoterDoesNotRedirectToAListenerWhoseDiskIsLow() {
+        Placement placement = new Placement();
+        LinkStatus low = Statuses.listener("a", 0).toBuilder().setDiskLow(true).build();
+
+        placement.update(Statuses.leaderPreferringListeners(), List.of(low));
+
+        assertThat(placement.nextListener()).isEmpty();
+    }
+
+    @Test
+    void aFullLeaderLetsAFollowerChallengeFirst() {
+        LinkStatus full = Statuses.withRoom(
+                Statuses.voter(20).toBuilder().setLeadingTerm(1).build(), 0);
+        Hello displaced = Hello.newBuilder().setLostLeader("other").build();
+        Placement leader = new Placement();
+        Placement follower = new Placement();
+
+        leader.update(full, List.of(Statuses.voter(0)));
+        follower.update(Statuses.voter(0), List.of(full, Statuses.voter(0)));
+
+        assertThat(leader.delays(displaced, true, "self")).isTrue();
+        assertThat(follower.delays(Hello.getDefaultInstance(), false, "self")).isFalse();
+    }
 }

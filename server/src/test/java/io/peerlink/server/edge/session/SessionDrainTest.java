@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.peerlink.protocol.v1.GoingAway;
+import io.peerlink.relay.v1.LinkStatus;
 import io.peerlink.server.config.ConfigLoader;
 import io.peerlink.server.edge.auth.Principal;
 import java.time.Duration;
@@ -130,5 +131,47 @@ final class SessionDrainTest extends EdgeFixture {
         placement.update(Statuses.leaderPreferringListeners(), List.of(Statuses.listener("n4:7401", 0)));
         assertThat(steps(5, false)).containsExactly(50, 50, 50, 50, 0);
         assertThat(ended).extracting(GoingAway::getLeaderAddress).containsOnly("n4:7401");
+    }
+
+    @Test
+    void aVoterKeepsTheSessionsThatDoNotFitOnTheListener() {
+        attach(100);
+        LinkStatus listener = Statuses.listener("n4:7401", 0);
+
+        // The listener's status does not show the moved sessions for a second.
+        placement.update(Statuses.leaderPreferringListeners(), List.of(Statuses.withRoom(listener, 30)));
+        assertThat(steps(10, false))
+                .startsWith(25, 5)
+                .filteredOn(portion -> portion > 0)
+                .hasSize(2);
+        placement.update(Statuses.leaderPreferringListeners(), List.of(Statuses.withRoom(listener, 0)));
+        assertThat(steps(50, false)).containsOnly(0);
+        placement.update(Statuses.leaderPreferringListeners(), List.of(Statuses.withRoom(listener, 3)));
+        assertThat(steps(2, false)).containsExactly(3, 0);
+    }
+
+    @Test
+    void shedsOnlyWhatTheOtherRoutersCanTake() {
+        attach(100);
+        LinkStatus other = Statuses.voter(0);
+
+        placement.update(Statuses.voter(100), List.of(Statuses.withRoom(other, 7), Statuses.withRoom(other, 5)));
+        assertThat(drain.shed(80)).isEqualTo(12);
+        assertThat(steps(2, false)).containsExactly(12, 0);
+        placement.update(Statuses.voter(88), List.of(Statuses.withRoom(other, 0)));
+        assertThatThrownBy(() -> drain.shed(1)).hasMessageContaining("limits.sessions");
+    }
+
+    @Test
+    void votersShareTheFreeSlotsOfAListener() {
+        attach(100);
+        LinkStatus busyVoter =
+                Statuses.voter(100).toBuilder().setPrefersListeners(true).build();
+
+        placement.update(
+                Statuses.leaderPreferringListeners(),
+                List.of(busyVoter, Statuses.withRoom(Statuses.listener("n4:7401", 0), 20)));
+
+        assertThat(steps(2, false)).containsExactly(10, 0);
     }
 }

@@ -20,4 +20,12 @@ public final class Statuses {
     static LinkStatus listener(String address, int sessions) {
         return voter(sessions).toBuilder().setListenerAddress(address).build();
     }
+
+    /** Returns the status with a known number of free slots. */
+    static LinkStatus withRoom(LinkStatus router, int slots) {
+        return router.toBuilder()
+                .setFreeSlots(slots)
+                .setAcceptsSessions(slots > 0)
+                .build();
+    }
 }

@@ -4,6 +4,7 @@ import com.google.protobuf.Message;
 import io.peerlink.relay.v1.Open;
 import io.peerlink.server.edge.api.CallContext;
 import io.peerlink.server.edge.api.ClientApi;
+import io.peerlink.server.edge.api.OpenRequests;
 import io.peerlink.server.edge.api.Operation;
 import io.peerlink.server.edge.relay.RelayApi;
 import io.peerlink.server.edge.relay.RelayContext;
@@ -45,8 +46,8 @@ public final class SessionRelay implements ClientApi, RelayEndpoint.Sessions {
     }
 
     @Override
-    public boolean isStopping() {
-        return api.isStopping();
+    public OpenRequests requests() {
+        return api.requests();
     }
 
     @Override

@@ -8,6 +8,8 @@ import io.peerlink.server.edge.api.AdapterContext;
 import io.vertx.core.impl.transports.NioTransport;
 import io.vertx.core.net.TcpConfig;
 import io.vertx.core.transport.Transport;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ConnectionAcceptor extends NioTransport implements Transport {
     private final AdapterContext context;
+    private final List<Channel> listening = new CopyOnWriteArrayList<>();
 
     public ConnectionAcceptor(AdapterContext context) {
         this.context = context;
@@ -28,6 +31,11 @@ public final class ConnectionAcceptor extends NioTransport implements Transport 
         super.configure(config, domainSocket, bootstrap);
         bootstrap.handler(new ChannelInboundHandlerAdapter() {
             @Override
+            public void handlerAdded(ChannelHandlerContext listener) {
+                listening.add(listener.channel());
+            }
+
+            @Override
             public void channelRead(ChannelHandlerContext listener, Object accepted) {
                 Channel channel = (Channel) accepted;
                 if (WebConnection.admit(context, channel)) {
@@ -37,6 +45,11 @@ public final class ConnectionAcceptor extends NioTransport implements Transport 
                 }
             }
         });
+    }
+
+    /** Closes the port, but not its connections. */
+    public void stopAccepting() {
+        listening.forEach(Channel::close);
     }
 
     @Override

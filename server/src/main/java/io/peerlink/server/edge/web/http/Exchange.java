@@ -5,6 +5,7 @@ import com.google.protobuf.Message;
 import io.peerlink.protocol.v1.ErrorCode;
 import io.peerlink.server.config.ServerConfig;
 import io.peerlink.server.edge.api.CallContext;
+import io.peerlink.server.edge.api.OpenRequests;
 import io.peerlink.server.edge.api.Operation;
 import io.peerlink.server.edge.protocol.ErrorMapper;
 import io.vertx.core.http.HttpMethod;
@@ -61,6 +62,10 @@ public final class Exchange {
 
     public RequestRouter.Services services() {
         return services;
+    }
+
+    public OpenRequests requests() {
+        return services.api().requests();
     }
 
     public HttpServerRequest request() {
@@ -156,7 +161,7 @@ public final class Exchange {
         bearerToken = token;
     }
 
-    /** Calls the core. While there is no leader, it retries a call that is known not to have been executed. */
+    /** Calls the core. During an election, it retries a call that is known not to have been executed. */
     public <Q extends Message, R extends Message> CompletableFuture<R> call(Operation<Q, R> operation, Q request) {
         return new Call<>(operation, () -> request, false).start();
     }
@@ -257,7 +262,7 @@ public final class Exchange {
                     || code == ErrorCode.SHUTTING_DOWN
                     || code == ErrorCode.UPGRADE_PENDING
                     || (code == ErrorCode.OUTCOME_UNKNOWN && idempotent);
-            if (transientFailure && !services.api().isStopping() && System.nanoTime() - giveUpAtNanos < 0) {
+            if (transientFailure && !requests().isLeaving() && System.nanoTime() - giveUpAtNanos < 0) {
                 connection.delay(RETRY_DELAY).thenRun(this::attempt);
             } else {
                 result.completeExceptionally(Objects.requireNonNullElse(unknownOutcome, failure));

@@ -3,6 +3,7 @@ package io.peerlink.server.edge.web.http;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import io.peerlink.protocol.v1.ErrorCode;
+import io.peerlink.server.edge.api.OpenRequests;
 import io.peerlink.server.edge.protocol.ErrorMapper;
 import io.peerlink.statemachine.Rejection;
 import io.peerlink.text.BodyCharset;
@@ -16,6 +17,7 @@ import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -37,6 +39,9 @@ final class RequestCycle {
     private final HttpServerResponse response;
     private final WebConnection connection;
     private final long startNanos = System.nanoTime();
+    /** Completes when the response is written or has become a stream, or when the client has gone. */
+    private final CompletableFuture<Void> ended = new CompletableFuture<>();
+
     private String label = "other";
     private @Nullable Exchange exchange;
     private boolean responded;
@@ -128,6 +133,10 @@ final class RequestCycle {
 
     private void begin(RoutingContext routing, Route route) {
         label = route.operation();
+        if (!response.closed()) {
+            response.closeHandler(closed -> end());
+            services.api().requests().holdUntil(ended);
+        }
         String token = AuthorizationHeader.token(
                 Exchange.header(request, "Authorization").orElse(""));
         if (route.access() == Route.Access.PEER) {
@@ -221,7 +230,6 @@ final class RequestCycle {
     private void run(Route route, Exchange started) {
         exchange = started;
         connection.process();
-        response.closeHandler(closed -> started.close());
         route.handler().apply(started).whenComplete((reply, failure) -> {
             if (failure != null) {
                 refuse(failure);
@@ -229,6 +237,7 @@ final class RequestCycle {
                 response.putHeader("Content-Type", "text/event-stream; charset=utf-8");
                 respond(reply.status(), Buffer.buffer());
             } else if (reply.isStream()) {
+                ended.complete(null);
                 services.observer().responded(label, reply.status(), System.nanoTime() - startNanos);
             } else {
                 if (route.access() == Route.Access.OPERATOR) {
@@ -277,6 +286,11 @@ final class RequestCycle {
             return;
         }
         responded = true;
+        OpenRequests requests = services.api().requests();
+        if (requests.isFinishing() || (requests.isLeaving() && status >= 500)) {
+            // A TCP load balancer chooses another router only for a new connection.
+            response.putHeader("Connection", "close");
+        }
         services.observer().responded(label, status, System.nanoTime() - startNanos);
         if (request.isEnded() || request.decoderResult().isFailure() || !hasBody()) {
             connection.awaitRequest();
@@ -290,13 +304,15 @@ final class RequestCycle {
             response.putHeader("Content-Length", String.valueOf(body.length()));
         }
         Buffer sent = isHead() ? Buffer.buffer() : body;
-        Exchange finished = exchange;
         connection
                 .holdDuring(response.setStatusCode(status).end(sent), sent.length())
-                .onComplete(written -> {
-                    if (finished != null) {
-                        finished.close();
-                    }
-                });
+                .onComplete(written -> end());
+    }
+
+    private void end() {
+        ended.complete(null);
+        if (exchange != null) {
+            exchange.close();
+        }
     }
 }

@@ -87,7 +87,7 @@ final class SignalStream implements WatchSession.Observer {
         boolean forgotten = code == ErrorCode.UNKNOWN_INCARNATION;
         if ((forgotten || code == ErrorCode.NOT_LEADER || code == ErrorCode.SHUTTING_DOWN)
                 && !giveUp.hasPassed()
-                && !exchange.services().api().isStopping()) {
+                && !exchange.requests().isLeaving()) {
             exchange.connection().delay(RETRY_DELAY).thenRun(() -> attach(forgotten ? 0 : incarnation));
         } else if (writer == null) {
             reply.completeExceptionally(Problem.of(error));

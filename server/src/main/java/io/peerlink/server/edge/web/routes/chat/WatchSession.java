@@ -160,6 +160,11 @@ final class WatchSession implements SessionTransport {
     }
 
     @Override
+    public boolean isMovable() {
+        return false;
+    }
+
+    @Override
     public void requestNext() {
         executor().execute(() -> {
             requested++;

@@ -58,7 +58,7 @@ public final class EventWriter {
                 "retryable", error.getRetryable());
         exchange.close();
         // A client reconnects after the plain end of a stream, and then reaches another router.
-        boolean handsOver = error.getRetryable() && exchange.services().api().isStopping();
+        boolean handsOver = error.getRetryable() && exchange.requests().isLeaving();
         response.end(handsOver ? COMMENT : event(item))
                 .onComplete(written -> exchange.request().connection().close());
     }

@@ -3,11 +3,13 @@ package io.peerlink.server.edge.web.routes.message;
 import io.peerlink.protocol.v1.ReceiveRequest;
 import io.peerlink.protocol.v1.ReceiveResponse;
 import io.peerlink.server.edge.api.Operations;
+import io.peerlink.server.edge.protocol.ErrorMapper;
 import io.peerlink.server.edge.web.http.Exchange;
 import io.peerlink.server.edge.web.http.Problem;
 import io.peerlink.server.edge.web.http.Reply;
 import io.peerlink.server.edge.web.routes.common.EventWriter;
 import io.peerlink.server.edge.web.routes.common.MessageJson;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 
@@ -48,6 +50,11 @@ final class EventStream {
     }
 
     private void poll() {
+        if (exchange.requests().isLeaving()) {
+            // The drain ends only polls that wait, and those of a busy stream never do.
+            writer.end(ErrorMapper.notLeader(Optional.empty()));
+            return;
+        }
         exchange.callIdempotent(Operations.RECEIVE, request::build).whenComplete((page, failure) -> {
             if (exchange.isClosed()) {
                 return;

@@ -1,6 +1,7 @@
 package io.peerlink.server.edge.web.routes.message;
 
 import com.google.gson.JsonObject;
+import io.peerlink.protocol.v1.AcceptedSends;
 import io.peerlink.protocol.v1.AcknowledgeRequest;
 import io.peerlink.protocol.v1.AcknowledgeResponse;
 import io.peerlink.protocol.v1.AwaitReplyRequest;
@@ -9,6 +10,7 @@ import io.peerlink.protocol.v1.ErrorCode;
 import io.peerlink.protocol.v1.ReceiptKind;
 import io.peerlink.protocol.v1.SubmitRequest;
 import io.peerlink.protocol.v1.SubmitResponse;
+import io.peerlink.server.edge.api.OpenRequests;
 import io.peerlink.server.edge.api.Operations;
 import io.peerlink.server.edge.web.http.Exchange;
 import io.peerlink.server.edge.web.http.Problem;
@@ -25,6 +27,7 @@ import java.util.concurrent.CompletableFuture;
 /** The routes for request and reply. */
 public final class ReplyRoutes {
     private static final Duration TIMEOUT_MIN = Duration.ofSeconds(1);
+    private static final Duration DRAINING_POLL = Duration.ofMillis(250);
 
     private ReplyRoutes() {}
 
@@ -60,16 +63,43 @@ public final class ReplyRoutes {
                 .thenApply(SubmitResponse::getSent)
                 .thenCompose(sent -> {
                     String id = MessageJson.id(sent.getConversation(), sent.getFirstMessageSequence());
-                    return await(
-                                    exchange,
-                                    sent.getConversation(),
-                                    sent.getFirstMessageSequence(),
-                                    MessageRoutes.shortened(timeout))
+                    return awaitThroughDrain(exchange, sent, Deadline.after(MessageRoutes.shortened(timeout)))
                             .exceptionally(failure -> {
                                 throw interrupted(id, failure);
                             })
                             .thenCompose(response -> respond(exchange, id, response, acknowledge));
                 });
+    }
+
+    /**
+     * Waits for the reply to a request that this exchange sent. Its caller cannot simply repeat it on another router. While this router
+     * drains, which ends long polls, the wait therefore continues with short ones.
+     */
+    private static CompletableFuture<AwaitReplyResponse> awaitThroughDrain(
+            Exchange exchange, AcceptedSends sent, Deadline deadline) {
+        OpenRequests requests = exchange.requests();
+        boolean draining = requests.isLeaving();
+        CompletableFuture<AwaitReplyResponse> attempt = await(
+                exchange,
+                sent.getConversation(),
+                sent.getFirstMessageSequence(),
+                draining ? Deadline.after(Duration.ZERO) : deadline);
+        return attempt.handle((response, failure) -> failure == null
+                        ? draining && !isFinal(response)
+                        : requests.isLeaving()
+                                && !requests.isRefusing()
+                                && Problem.of(failure).error().getRetryable())
+                .thenCompose(again -> again && !deadline.hasPassed()
+                        ? exchange.connection()
+                                .delay(DRAINING_POLL)
+                                .thenCompose(elapsed -> awaitThroughDrain(exchange, sent, deadline))
+                        : attempt);
+    }
+
+    private static boolean isFinal(AwaitReplyResponse response) {
+        return response.hasReply()
+                || response.getState() == ReceiptKind.FAILED
+                || response.getState() == ReceiptKind.EXPIRED;
     }
 
     private static CompletableFuture<Reply> respond(
@@ -108,13 +138,12 @@ public final class ReplyRoutes {
 
     private static CompletableFuture<Reply> poll(Exchange exchange) {
         Duration wait = MessageRoutes.waitTime(exchange.query(), "wait", Duration.ZERO);
-        return await(exchange, exchange.path("name"), MessageRoutes.sequence(exchange), wait)
+        return await(exchange, exchange.path("name"), MessageRoutes.sequence(exchange), Deadline.after(wait))
                 .thenApply(response -> Reply.ok(toJson(response)));
     }
 
     private static CompletableFuture<AwaitReplyResponse> await(
-            Exchange exchange, String conversation, long sequence, Duration wait) {
-        Deadline deadline = Deadline.after(wait);
+            Exchange exchange, String conversation, long sequence, Deadline deadline) {
         AwaitReplyRequest.Builder request =
                 AwaitReplyRequest.newBuilder().setConversation(conversation).setSequence(sequence);
         return exchange.callIdempotent(

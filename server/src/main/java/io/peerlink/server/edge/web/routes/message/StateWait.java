@@ -71,7 +71,9 @@ final class StateWait {
         exchange.call(Operations.GET_STATUS, request.build()).whenComplete((status, failure) -> {
             if (failure == null) {
                 inspect(status);
-            } else if (Problem.of(failure).error().getRetryable() && !deadline.hasPassed()) {
+            } else if (Problem.of(failure).error().getRetryable()
+                    && !deadline.hasPassed()
+                    && !exchange.requests().isRefusing()) {
                 pollLater();
             } else {
                 complete(reached);
