@@ -66,7 +66,7 @@ public final class JobWaiters {
     }
 
     /** @param executor starts the attempts of woken workers */
-    JobWaiters(Executor executor) {
+    public JobWaiters(Executor executor) {
         this.executor = executor;
     }
 

@@ -430,4 +430,25 @@ final class PeerStreamTest extends EdgeFixture {
         assertThat(responses)
                 .containsExactly(LinkMessage.KindCase.SESSION_UNCONFIRMED, LinkMessage.KindCase.KIND_NOT_SET);
     }
+
+    @Test
+    void everyEndOfAnAttachASessionOrAPollReturnsItsSlot() throws Exception {
+        attachToALeader();
+        log.answer(new Outcome.Refused(Rejection.NAME_TAKEN), new Outcome.SessionOpened(3, 0, 0, 0, 0));
+        awaitReplies();
+        assertThat(context.sessions().freeSlots()).isOne();
+
+        RecordedTransport drained = attachAnother(0);
+        await().until(batcher::appendNext);
+        log.answer(new Outcome.Registered(true), new Outcome.SessionOpened(4, 0, 0, 0, 0));
+        await().until(() -> drained.sent.size() == 2);
+        assertThat(context.sessions().freeSlots()).isZero();
+        context.sessions().goAway("the router is shutting down", Optional.empty());
+        assertThat(context.sessions().freeSlots()).isOne();
+
+        CompletableFuture<Void> abandoned = new CompletableFuture<>();
+        context.sessions().addPoll(Principal.ofKey("bob"), abandoned);
+        abandoned.cancel(false);
+        assertThat(context.sessions().freeSlots()).isOne();
+    }
 }
