@@ -8,6 +8,7 @@ import io.peerlink.server.edge.protocol.RouterException;
 import io.peerlink.server.edge.session.LeaderGate;
 import io.peerlink.server.edge.session.SessionRegistry;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -35,12 +36,15 @@ public final class OpenRequests {
 
     private final LeaderGate leadership;
     private final SessionRegistry sessions;
-    private final Map<CompletableFuture<?>, Operation<?, ?>> calls = new LinkedHashMap<>();
+    private final Map<Long, Call> calls = new LinkedHashMap<>();
+    private long lastId;
     private int held;
     private long endedNanos = System.nanoTime() - QUIET_NANOS;
     private volatile boolean cutOff;
     private volatile boolean finishing;
     private volatile boolean stopped;
+
+    private record Call(Operation<?, ?> operation, CompletableFuture<?> result) {}
 
     OpenRequests(LeaderGate leadership, SessionRegistry sessions) {
         this.leadership = leadership;
@@ -65,12 +69,14 @@ public final class OpenRequests {
     /** Runs a call unless this router refuses it. The result may fail before the call has ended. */
     public <R> CompletableFuture<R> track(Operation<?, ?> operation, Supplier<CompletableFuture<R>> call) {
         CompletableFuture<R> result = new CompletableFuture<>();
+        long id;
         synchronized (this) {
             Optional<Error> refusal = refusal(operation);
             if (refusal.isPresent()) {
                 return CompletableFuture.failedFuture(new RouterException(refusal.get()));
             }
-            calls.put(result, operation);
+            id = ++lastId;
+            calls.put(id, new Call(operation, result));
         }
         CompletableFuture.completedFuture(call).thenCompose(Supplier::get).whenComplete((response, failure) -> {
             if (failure == null) {
@@ -79,11 +85,11 @@ public final class OpenRequests {
                 result.completeExceptionally(failure);
             }
         });
-        return result.whenComplete((response, failure) -> forget(result));
+        return result.whenComplete((response, failure) -> forget(id));
     }
 
-    private synchronized void forget(CompletableFuture<?> call) {
-        calls.remove(call);
+    private synchronized void forget(long id) {
+        calls.remove(id);
         endedNanos = System.nanoTime();
     }
 
@@ -120,20 +126,21 @@ public final class OpenRequests {
     private void endRefused(Error reason) {
         // A waiting poll knows that it has changed nothing.
         sessions.endPolls(Integer.MAX_VALUE, reason);
-        Map<CompletableFuture<?>, Operation<?, ?>> open;
+        List<Call> open;
         synchronized (this) {
-            open = new LinkedHashMap<>(calls);
+            open = List.copyOf(calls.values());
         }
         open.forEach(
-                (call, operation) -> refusal(operation)
+                call -> refusal(call.operation())
                         .ifPresent(
-                                error -> call.completeExceptionally(
-                                        operation.is(Trait.READ_ONLY)
-                                                ? new RouterException(error)
-                                                : new RouterException(
-                                                        ErrorCode.OUTCOME_UNKNOWN,
-                                                        error.getMessage(),
-                                                        "repeat a send with the same idempotency key; otherwise check whether the request took effect"))));
+                                error -> call.result()
+                                        .completeExceptionally(
+                                                call.operation().is(Trait.READ_ONLY)
+                                                        ? new RouterException(error)
+                                                        : new RouterException(
+                                                                ErrorCode.OUTCOME_UNKNOWN,
+                                                                error.getMessage(),
+                                                                "repeat a send with the same idempotency key; otherwise check whether the request took effect"))));
     }
 
     /** Blocks until no request is in progress or the time is up. It then ends the remaining calls, and refuses new ones. */
