@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 
 /** Ends a poll while its first attempt is in the log. */
 final class JobPollTest {
-    private static final RouterException DRAINED = new RouterException(ErrorCode.NOT_LEADER, "drained", "");
+    private final RouterException drained = new RouterException(ErrorCode.NOT_LEADER, "drained", "");
 
     private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
     private final CompletableFuture<Outcome.Leased> attempt = new CompletableFuture<>();
@@ -38,7 +38,7 @@ final class JobPollTest {
     void aDrainDoesNotHideALeaseThatTheAttemptGets() {
         Outcome.Leased lease = new Outcome.Leased(true, List.of(new Outcome.LeasedRange(1, 1, 1)), 1, 1, 1, false);
 
-        poll.end(DRAINED);
+        poll.end(drained);
         attempt.complete(lease);
 
         assertThat(result).isCompletedWithValue(lease);
@@ -46,10 +46,10 @@ final class JobPollTest {
 
     @Test
     void aDrainSendsTheWorkerAwayAfterAnEmptyAttempt() {
-        poll.end(DRAINED);
+        poll.end(drained);
         attempt.complete(new Outcome.Leased(false, List.of(), 0, 1, 1, false));
 
-        assertThatThrownBy(() -> result.getNow(null)).hasCause(DRAINED);
+        assertThatThrownBy(() -> result.getNow(null)).hasCause(drained);
     }
 
     @Test
