@@ -17,6 +17,7 @@ import org.apache.ratis.grpc.GrpcUtil;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto.SnapshotChunkProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotResult;
 import org.apache.ratis.proto.grpc.RaftServerProtocolServiceGrpc;
 import org.apache.ratis.server.RaftConfiguration;
@@ -61,7 +62,7 @@ public final class CheckpointSender {
 
     /** Blocks the appender's thread until the follower has the checkpoint or a later state. */
     void send(LogAppender appender, SnapshotInfo checkpoint) throws IOException, InterruptedException {
-        InstallSnapshotRequestProto.Builder request = header(appender, checkpoint);
+        InstallSnapshotRequestProto header = header(appender, checkpoint);
         ManagedChannel channel = connect(appender.getFollower());
         try (CheckpointChunks chunks = new CheckpointChunks(files(checkpoint));
                 TransferHeartbeats heartbeats =
@@ -72,7 +73,7 @@ public final class CheckpointSender {
             int inFlight = 0;
             while (chunks.hasNext() || inFlight > 0) {
                 if (chunks.hasNext() && inFlight < CHUNKS_IN_FLIGHT) {
-                    stream.onNext(request.setSnapshotChunk(chunks.next()).build());
+                    stream.onNext(request(header, chunks.next()));
                     appender.getFollower().updateLastRpcSendTime(false);
                     inFlight++;
                 } else if (replies.next() == InstallSnapshotResult.ALREADY_INSTALLED) {
@@ -102,7 +103,7 @@ public final class CheckpointSender {
      * steps down and waits for its appenders, so each would wait for the other for 5 s.
      */
     // Ratis workaround: step-down-deadlock
-    private static InstallSnapshotRequestProto.Builder header(LogAppender appender, SnapshotInfo checkpoint) {
+    private static InstallSnapshotRequestProto header(LogAppender appender, SnapshotInfo checkpoint) {
         RaftConfiguration routers = appender.getServer().getRaftConf();
         // This fails if the term has changed, so the configuration is that of this leader.
         AppendEntriesRequestProto heartbeat = appender.getLeaderState()
@@ -111,7 +112,17 @@ public final class CheckpointSender {
                 .setServerRequest(heartbeat.getServerRequest())
                 .setLeaderTerm(heartbeat.getLeaderTerm())
                 .setLastRaftConfigurationLogEntryProto(
-                        LogProtoUtils.toLogEntryProto(routers, null, routers.getLogEntryIndex()));
+                        LogProtoUtils.toLogEntryProto(routers, null, routers.getLogEntryIndex()))
+                .build();
+    }
+
+    /** A follower rewrites and syncs its configuration for each request that has one, so only the first and the last do. */
+    private static InstallSnapshotRequestProto request(InstallSnapshotRequestProto header, SnapshotChunkProto chunk) {
+        InstallSnapshotRequestProto.Builder request = header.toBuilder().setSnapshotChunk(chunk);
+        if (chunk.getRequestIndex() > 0 && !chunk.getDone()) {
+            request.clearLastRaftConfigurationLogEntryProto();
+        }
+        return request.build();
     }
 
     private ManagedChannel connect(FollowerInfo follower) {
