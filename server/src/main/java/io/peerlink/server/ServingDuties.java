@@ -113,7 +113,12 @@ public final class ServingDuties implements ApplyListener {
         }
         wasStale = stale;
         freshNanos = stale ? freshNanos : thread.nanoTime();
-        requests.setCutOff(stale && isCutOff());
+        boolean cutOff = stale && isCutOff();
+        if (cutOff && !requests.isRefusing()) {
+            // A change that still waits for its barrier is known not to have been executed.
+            log.failReads();
+        }
+        requests.setCutOff(cutOff);
         drain.step(stale);
         hold();
     }

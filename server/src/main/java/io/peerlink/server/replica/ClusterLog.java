@@ -300,10 +300,15 @@ public final class ClusterLog implements CommandLog, LinearizableReads, LinkHand
         proposals.restart(lastApplied(self));
     }
 
+    /** Fails the read barriers that wait. */
+    public void failReads() {
+        barrier.check(0);
+    }
+
     /** Fails the commands and reads that still wait. */
     @Override
     public void close() {
         proposals.abandon("the router is shutting down");
-        barrier.check(0);
+        failReads();
     }
 }

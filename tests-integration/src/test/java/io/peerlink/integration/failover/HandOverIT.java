@@ -126,7 +126,9 @@ final class HandOverIT {
             session.expect("going_away");
 
             assertThat(lease).succeedsWithin(soon).satisfies(response -> {
-                response.expect(503, "NOT_LEADER");
+                // If the link to the voter outlasts the freshness, the listener first relays the lease, without an
+                // answer.
+                assertThat(response.text("code")).isIn("NOT_LEADER", "OUTCOME_UNKNOWN");
                 assertThat(response.header("Connection")).isEqualTo("close");
             });
             assertThat(send).succeedsWithin(soon);

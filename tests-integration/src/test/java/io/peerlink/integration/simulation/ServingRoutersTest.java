@@ -10,6 +10,7 @@ import io.peerlink.integration.torture.history.Names;
 import io.peerlink.protocol.v1.Attach;
 import io.peerlink.protocol.v1.ClientFrame;
 import io.peerlink.protocol.v1.CreateQueue;
+import io.peerlink.protocol.v1.CreateTokenRequest;
 import io.peerlink.protocol.v1.ErrorCode;
 import io.peerlink.protocol.v1.GetSelfRequest;
 import io.peerlink.protocol.v1.Hello;
@@ -381,10 +382,13 @@ final class ServingRoutersTest {
                 Operations.REGISTER,
                 RegisterRequest.newBuilder().setName("late").build(),
                 "");
+        CompletableFuture<?> unlogged =
+                scene.call(2, Operations.CREATE_TOKEN, CreateTokenRequest.getDefaultInstance(), token);
 
         scene.pass(1_250);
 
         assertThat(codeOf(read)).isEqualTo(ErrorCode.NOT_LEADER);
+        assertThat(codeOf(unlogged)).isEqualTo(ErrorCode.NOT_LEADER);
         assertThat(codeOf(change)).isEqualTo(ErrorCode.OUTCOME_UNKNOWN);
         scene.pass(12_000);
         assertThat(scene.await(scene.call(2, Operations.GET_SELF, GetSelfRequest.getDefaultInstance(), token)))
