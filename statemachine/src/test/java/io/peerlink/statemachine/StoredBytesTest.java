@@ -28,6 +28,8 @@ final class StoredBytesTest {
     void aFlippedBitFailsTheRead(int padding, String extension, Scenario scenario) throws IOException {
         Path file = store(scenario, "Pay 100 euros" + " ".repeat(padding), 1);
         assertThat(file.toString()).endsWith(extension);
+        // A checkpoint would refuse a new file that is already damaged.
+        scenario.restart();
         Files.writeString(
                 file,
                 Files.readString(file, StandardCharsets.ISO_8859_1).replace("Pay 100", "Pay 900"),
