@@ -80,6 +80,8 @@ export class Operator extends Store {
 
   /** @type {HttpApi["request"]} */
   async #request(method, path, options) {
+    // A view stops polling only after the next paint, which can be after a sign-out.
+    if (!this.admitted) throw new PeerLinkError("OPERATOR_NEEDED", "no operator is signed in");
     const api = this.#api;
     try {
       return await api.request(method, path, options);

@@ -159,6 +159,21 @@ test("an operator sees backlogs, invites a peer, and locks and recovers a name",
   await page.getByText("This view is for operators").waitFor();
 });
 
+test("a poll that follows a sign-out sends no request", async (t) => {
+  const page = await open(t);
+  const requests = [];
+  page.on("request", (request) => requests.push(new URL(request.url()).pathname));
+
+  const code = await page.evaluate(async () => {
+    const { Operator } = await import(new URL("console/operator.js", location.href));
+    const operator = new Operator({ cluster: "other", urls: [location.origin], operatorTokenNeeded: true });
+    return operator.get("/v1/cluster/routers").catch((error) => error.code);
+  });
+
+  assert.equal(code, "OPERATOR_NEEDED");
+  assert.ok(!requests.includes("/v1/cluster/routers"));
+});
+
 test("a blocked job leads to the replica that holds its order key", async (t) => {
   const { http } = await program(t, "biller");
   const instance = `<i id="injected">pod-1</i>`;
