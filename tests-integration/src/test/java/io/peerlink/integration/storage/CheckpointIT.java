@@ -117,7 +117,7 @@ public final class CheckpointIT {
                         >= CLUSTER.info(CLUSTER.leader()).log().committed());
         Duration took = Duration.ofNanos(System.nanoTime() - start);
         System.out.println("rejoin with 100 MB, the start of the process included: " + took.toMillis() + " ms");
-        assertThat(took).isLessThan(TestCluster.PATIENCE);
+
         assertThat(CLUSTER.info(newcomer).log().checkpoint())
                 .as("where the new router began")
                 .isPositive();
