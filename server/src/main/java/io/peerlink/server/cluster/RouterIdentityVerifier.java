@@ -95,7 +95,7 @@ public final class RouterIdentityVerifier {
         return new StartRefusedException(
                 "listener " + listener.getRouterId() + " reports that " + refusal.getMessage(),
                 refusal.hint()
-                        + "; if no voter has data, restore from that listener's, or stop it to found an empty cluster");
+                        + "; if no voter has data, restore from the listener's data directory, or stop the listener to bootstrap an empty cluster");
     }
 
     private List<CompletableFuture<IntroduceResponse>> introduceToConfigured() {
@@ -124,7 +124,7 @@ public final class RouterIdentityVerifier {
     /**
      * Sends this router's identity to the routers that have not been verified since startup, or to all if it does not serve. Does not block.
      *
-     * @param epoch that of this router's state, if it is known
+     * @param epoch the epoch of this router's state, if it is known
      * @param refused called if this router must stop
      */
     public void verifyWithOthers(
@@ -271,10 +271,10 @@ public final class RouterIdentityVerifier {
             if (other.getListener()) {
                 return Optional.empty();
             }
-            // A router that knows the predecessor of a restored directory may be a remnant of the old cluster.
-            boolean mayBeRemnant =
+            // A router that knows this id from before the restore may belong to the old cluster.
+            boolean predatesRestore =
                     data.owner().restored() && !response.getKnownIncarnation().isEmpty();
-            return votes.refused(address, refusal.get(), others, leader || !(knowsMajority() || mayBeRemnant));
+            return votes.refused(address, refusal.get(), others, leader || !(knowsMajority() || predatesRestore));
         }
         votes.withdraw(address);
         if (!data.recordIncarnation(raftId(other), other.getIncarnation())) {
@@ -286,7 +286,7 @@ public final class RouterIdentityVerifier {
     }
 
     /**
-     * Returns the reason to stop if the other router has another epoch. That of a known directory does not count, because a router that has
+     * Returns the reason to stop if the other router has another epoch. The epoch of a known directory is ignored, because a router that has
      * just installed a restored checkpoint has the backup's epoch until its next entry.
      */
     private Optional<StartRefusedException> otherHistory(IntroduceResponse response, OptionalLong epoch) {
@@ -299,7 +299,7 @@ public final class RouterIdentityVerifier {
         }
         return Optional.of(new StartRefusedException(
                 other.getRouterId() + " holds another history, which began at "
-                        + Instant.ofEpochMilli(response.getEpoch()) + "; that of this router began at "
+                        + Instant.ofEpochMilli(response.getEpoch()) + "; this router's history began at  "
                         + Instant.ofEpochMilli(epoch.getAsLong()),
                 "if the cluster was restored or created again, move this data directory aside, because it may have later messages;"
                         + " then start with an empty one and join-when-empty = true, and run: peerlink cluster replace "

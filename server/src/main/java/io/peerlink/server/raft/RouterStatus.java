@@ -25,7 +25,7 @@ public record RouterStatus(
         long checkpointIndex,
         List<Member> members) {
 
-    /** Returns true if a leader is known. A leader that loses its majority steps down within two election timeouts. */
+    /** Returns true if a leader is known. A leader that loses its majority steps down after about two election timeouts. */
     public boolean hasLeader() {
         return leaderId.isPresent();
     }

@@ -87,7 +87,7 @@ final class CheckpointChunks implements Closeable {
         }
     }
 
-    /** A file that exists may fail to open for reasons that pass, such as a lack of file descriptors. */
+    /** A file that exists may fail to open for a transient reason, such as a lack of file descriptors. */
     private FileChunkReader open(Path file) throws IOException {
         Path onReceiver = Path.of(RaftStorageDirectory.STATE_MACHINE_DIR_NAME)
                 .resolve(directory.getFileName())
