@@ -21,6 +21,7 @@ class Group(TypedDict):
     visible_after: int
     title: NotRequired[str]
     retention_ms: NotRequired[int]
+    managed_by: NotRequired[str | None]
 
 
 class JobAttempt(TypedDict):
@@ -199,7 +200,7 @@ class ConversationPage(TypedDict):
 
 class CreatedToken(TypedDict):
     id: str
-    scopes: list[Literal["send", "receive", "manage", "self"]]
+    scopes: list[Literal["send", "receive", "manage", "self", "interact"]]
     created_at: str
     expires_at: str | None
     label: str
@@ -240,6 +241,7 @@ class ListedGroup(TypedDict):
     visible_after: NotRequired[int]
     title: NotRequired[str]
     retention_ms: NotRequired[int]
+    managed_by: NotRequired[str | None]
 
 
 class GroupPage(TypedDict):
@@ -261,7 +263,7 @@ class InvitationPage(TypedDict):
 
 class Me(TypedDict):
     name: str
-    scopes: list[Literal["send", "receive", "manage", "self"]]
+    scopes: list[Literal["send", "receive", "manage", "self", "interact"]]
     expires_at: str | None
 
 
@@ -343,7 +345,7 @@ class QueuePage(TypedDict):
 
 class Token(TypedDict):
     id: str
-    scopes: list[Literal["send", "receive", "manage", "self"]]
+    scopes: list[Literal["send", "receive", "manage", "self", "interact"]]
     created_at: str
     expires_at: str | None
     label: str
@@ -356,3 +358,4 @@ class TokenList(TypedDict):
 class User(TypedDict):
     name: str
     created: bool
+    suspended: NotRequired[bool]

@@ -74,6 +74,7 @@ public enum ErrorCategory {
                     PEER_KEY_CHANGED,
                     FORGED_KEY -> UNAUTHENTICATED;
             case REGISTRATION_CLOSED,
+                    SUSPENDED,
                     INVITE_NEEDED,
                     INVITE_INVALID,
                     NOT_A_MEMBER,

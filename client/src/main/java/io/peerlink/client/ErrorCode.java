@@ -247,7 +247,9 @@ public enum ErrorCode {
     /** The message has reactions with 20 other keys. */
     TOO_MANY_REACTIONS,
     /** The retention is below 1 second or above retention.max. */
-    BAD_RETENTION;
+    BAD_RETENTION,
+    /** This peer's JWT issuer has suspended it. The same credential works again once the user is restored. */
+    SUSPENDED;
 
     /** Returns true for the TLS failures {@link #UNTRUSTED_ROUTER} and {@link #TLS_MISMATCH}. */
     public boolean isDistrust() {

@@ -9,6 +9,7 @@ import io.peerlink.server.cluster.EmptyStart;
 import io.peerlink.server.cluster.RouterClient;
 import io.peerlink.server.cluster.RouterIdentityVerifier;
 import io.peerlink.server.config.ExposureWarning;
+import io.peerlink.server.config.Issuer;
 import io.peerlink.server.config.OperatorList;
 import io.peerlink.server.config.ServerConfig;
 import io.peerlink.server.dispatch.Dispatcher;
@@ -56,6 +57,7 @@ import io.peerlink.server.raft.Halt;
 import io.peerlink.server.raft.node.RaftNode;
 import io.peerlink.server.replica.ClusterLog;
 import io.peerlink.server.submit.CommandBatcher;
+import io.peerlink.server.submit.IssuerRulesLog;
 import io.peerlink.server.tls.RouterTls;
 import io.peerlink.statemachine.Formats;
 import io.peerlink.statemachine.StateView;
@@ -208,7 +210,8 @@ public final class PeerLinkServer implements AutoCloseable {
                 () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()),
                 () -> identityVerifier.clocks(raft.status()));
         ClusterFormat format = new ClusterFormat(() -> raft.read(StateView::clusterFormat));
-        CommandLog leaderLog = new ClusterFormatLog(epochLog(meters), format);
+        CommandLog leaderLog = new ClusterFormatLog(
+                new IssuerRulesLog(epochLog(meters), config.access().issuers()), format);
         RouterLinks links = new RouterLinks(
                 config,
                 data.owner().raftId(),
@@ -229,7 +232,8 @@ public final class PeerLinkServer implements AutoCloseable {
         ReplicaAgreement agreement = part("agreement", agreement(config, own));
 
         FreeSpace freeSpace = new FreeSpace(config.dataDir(), raft::diskFloorBytes);
-        Signals signals = new Signals(raft, queries, clock::millis);
+        Signals signals = new Signals(
+                raft, queries, clock::millis, Issuer.isolated(config.access().issuers()));
         EdgeContext context = new EdgeContext(
                 config,
                 batcher,

@@ -3,6 +3,7 @@ package io.peerlink.statemachine;
 import com.google.protobuf.ByteString;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** Read access to conversation lists, replies and the directory, under the rules of {@link StateView}. */
 public interface ChatView {
@@ -28,19 +29,20 @@ public interface ChatView {
     long polledAtMs(String peer);
 
     /**
-     * Searches the profiles of the peers that do not block the viewer.
+     * Searches the profiles of the peers that neither block the viewer nor lie across the boundary of an isolated issuer.
      *
      * @param prefix the start of a search term; empty for any
      * @param tag empty for any
      * @param after {@link ProfilePage#next} of the previous page; empty for the first
      */
-    ProfilePage search(String viewer, String prefix, String tag, ByteString after, int profilesMax);
+    ProfilePage search(
+            String viewer, Set<String> isolated, String prefix, String tag, ByteString after, int profilesMax);
 
     /** Returns true if the peer exists, does not hide its presence and does not block the viewer. */
     boolean showsPresence(String peer, String viewer);
 
     /**
-     * The last direct conversation and the last group of a page. Direct conversations and groups are ordered separately.
+     * The last direct conversation or managed group of a page, and its last other group. The two kinds are ordered separately.
      *
      * @param direct the position of the direct conversation's bucket
      * @param directIndex the log index of its last message; 0 before log format 15

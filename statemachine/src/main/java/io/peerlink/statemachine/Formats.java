@@ -1,6 +1,8 @@
 package io.peerlink.statemachine;
 
+import io.peerlink.log.v1.BackEndCommand;
 import io.peerlink.log.v1.Command;
+import io.peerlink.log.v1.OperatorCommand;
 
 /**
  * The log and table formats that this version supports.
@@ -30,7 +32,7 @@ public final class Formats {
     /** The format of version 0.4. It adds proposals, edits, reactions, mutes and retention per group, ties schedules and webhooks to their credentials, and extends erasure to failure reasons. */
     public static final int VERSION_0_4 = 15;
 
-    /** The format of version 0.5. It adds a cursor for receipts, charges edits, records the lineage of tokens, and keeps the final states of trimmed messages. */
+    /** The format of version 0.5. It adds managed groups, suspension, the rules of issuers and a cursor for receipts, charges edits, records the lineage of tokens, and keeps the final states of trimmed messages. */
     public static final int VERSION_0_5 = 16;
 
     /** The highest log format that this version reads and writes. */
@@ -78,10 +80,27 @@ public final class Formats {
                     case PURGE_SCHEDULED -> VERSION_0_4;
                 };
             case FREE_NAME, ASSIGN_PEER, TRIM, WITHDRAW, CANCEL_SCHEDULE, ERASE_PEER, COMPLETE_PURGE -> APPLICATIONS;
-            case PADDING, GRANT_BACK_END, BACK_END_COMMAND, WEBHOOK_COMMAND, WEBHOOK_PROGRESS -> APPLICATIONS;
-            case OPERATOR_COMMAND, PROPOSAL -> VERSION_0_4;
+            case PADDING, GRANT_BACK_END, WEBHOOK_COMMAND, WEBHOOK_PROGRESS -> APPLICATIONS;
+            case BACK_END_COMMAND -> of(command.getBackEndCommand());
+            case OPERATOR_COMMAND -> of(command.getOperatorCommand());
+            case PROPOSAL -> VERSION_0_4;
             case CHAT_COMMAND -> command.getChatCommand().hasClearReaction() ? VERSION_0_5 : VERSION_0_4;
         };
+    }
+
+    public static int of(OperatorCommand command) {
+        return switch (command.getKindCase()) {
+            case CANCEL_SCHEDULE, REMOVE_WEBHOOK, APPOINT_OWNER, HOLD, KIND_NOT_SET -> VERSION_0_4;
+            case SUSPEND, CHANGE_GROUP -> VERSION_0_5;
+        };
+    }
+
+    public static int of(BackEndCommand command) {
+        return command.hasPutGroup()
+                        || command.getByOperator()
+                        || command.getPutUser().hasSuspended()
+                ? VERSION_0_5
+                : APPLICATIONS;
     }
 
     /** Returns the table format that corresponds to a cluster format. */

@@ -2,6 +2,7 @@ package io.peerlink.statemachine;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 
 /** Read access to the settings of groups, under the rules of {@link StateView}. */
@@ -9,8 +10,19 @@ public interface GroupView {
     /** Returns empty unless the name belongs to a group. */
     Optional<Group> group(String viewer, String name);
 
-    /** Returns the public groups by name. The scan is bounded, so a page can be short before the end. */
-    GroupPage publicGroups(String viewer, String afterGroup, int groupsMax);
+    /** Returns the public groups by name, without those that isolation hides. The scan is bounded, so a page can be short before the end. */
+    GroupPage publicGroups(String viewer, Set<String> isolated, String afterGroup, int groupsMax);
+
+    /**
+     * Returns managed groups in the order of their issuers and names.
+     *
+     * @param issuer empty for all issuers
+     * @param afterGroup the last group of the previous page; empty for the first page
+     */
+    List<Group> managedGroups(String viewer, String issuer, String afterIssuer, String afterGroup, int groupsMax);
+
+    /** Returns true if the peer is the back end of the issuer that manages the group. */
+    boolean manages(String group, String peer);
 
     /** Returns true if this is an announcement group in which the viewer is neither an admin nor an owner. */
     boolean hidesMembers(String group, String viewer);
@@ -25,7 +37,8 @@ public interface GroupView {
     List<String> formerGroupsOf(String peer, String afterGroup, int groupsMax);
 
     /**
-     * @param membership the viewer's
+     * @param membership the viewer's; an owner's for the back end of a managed group
+     * @param managedBy the issuer that manages it; empty for none
      * @param retentionMs the group's own; 0 for the default
      * @param visibleAfter the viewer's current membership shows the messages after this sequence
      */
@@ -38,7 +51,8 @@ public interface GroupView {
             Optional<StateView.MemberView> membership,
             long visibleAfter,
             String title,
-            long retentionMs) {}
+            long retentionMs,
+            String managedBy) {}
 
     /** @param nextAfter the name after which the next page starts; empty on the last page */
     record GroupPage(List<Group> groups, String nextAfter) {}

@@ -175,8 +175,22 @@ public sealed interface Outcome {
     /** @param skipped the peers that are not members afterwards, with the reason */
     record MembersAdded(int added, SortedMap<String, Rejection> skipped) implements Outcome {}
 
-    /** The whole command was refused. */
-    record Refused(Rejection rejection) implements Outcome {}
+    /** @param created false if the issuer already managed the group */
+    record GroupPut(boolean created, MembersAdded members) implements Outcome {}
+
+    /** @param suspended the user's state after the command */
+    record UserPut(boolean created, boolean suspended) implements Outcome {}
+
+    /**
+     * The whole command was refused.
+     *
+     * @param retryAfterMs when a repeat can succeed; 0 if that is unknown
+     */
+    record Refused(Rejection rejection, long retryAfterMs) implements Outcome {
+        public Refused(Rejection rejection) {
+            this(rejection, 0);
+        }
+    }
 
     /**
      * Results of {@code count} consecutive requests of a session.
@@ -226,6 +240,11 @@ public sealed interface Outcome {
             }
         }
 
-        record Refused(Rejection rejection) implements RequestResult {}
+        /** @param retryAfterMs as in {@link Outcome.Refused} */
+        record Refused(Rejection rejection, long retryAfterMs) implements RequestResult {
+            public Refused(Rejection rejection) {
+                this(rejection, 0);
+            }
+        }
     }
 }

@@ -152,7 +152,7 @@ public enum Rejection {
     UNKNOWN_WEBHOOK(92),
     /** Rejected before replication: the cluster format cannot carry the command yet. */
     UPGRADE_PENDING(93),
-    /** The token that created the schedule was revoked, or its sender's name was locked or reassigned. */
+    /** The token that created the schedule was revoked, or its sender's name was locked, reassigned or suspended. */
     SCHEDULE_REVOKED(94),
     /** An operator cancelled the schedule, or its queue was purged. */
     SCHEDULE_CANCELLED(95),
@@ -175,7 +175,23 @@ public enum Rejection {
     /** A send with an order key names no queue. */
     ORDER_WITHOUT_QUEUE(106),
     /** The caller's scopes permit it to join only with an invitation, and it has none. */
-    INVITATION_NEEDED(107);
+    INVITATION_NEEDED(107),
+    /** The caller's issuer has suspended it. */
+    SUSPENDED(108),
+    /** The caller has used up the sends that its issuer allows per minute. */
+    ALLOWANCE_USED(109),
+    /** The caller's issuer lets only its back end change profiles. */
+    PROFILE_FIXED(110),
+    /** The caller's issuer permits only an emoji as a reaction. */
+    NOT_AN_EMOJI(111),
+    /** The user has reached its limit of memberships in managed groups. */
+    TOO_MANY_MANAGED_GROUPS(112),
+    /** An operator's request names no managed group. */
+    NOT_MANAGED(113),
+    /** A back end's rights in a managed group come from its grant, so it cannot hand them over. */
+    GRANT_NOT_TRANSFERABLE(114),
+    /** An operator's request names no user of a JWT issuer. */
+    NOT_A_USER(115);
 
     private final int number;
 

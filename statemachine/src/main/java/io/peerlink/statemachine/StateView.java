@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 
 /**
@@ -120,8 +121,8 @@ public interface StateView {
     /** Groups the peer is a member of, by name, without queues. */
     List<String> groupsOf(String peer, String afterGroup, int groupsMax);
 
-    /** Groups that the peer was invited to and has not joined, by name; some may have been deleted since. */
-    List<InvitationView> invitationsOf(String peer, String afterGroup, int groupsMax);
+    /** Groups that the peer was invited to and has not joined, by name; some may have been deleted since. Omits the invitations that cross the boundary of an isolated issuer. */
+    List<InvitationView> invitationsOf(String peer, Set<String> isolated, String afterGroup, int groupsMax);
 
     /** Returns the names that the peer blocks, in order. */
     List<String> blockedBy(String peer, String afterName, int namesMax);
@@ -157,8 +158,9 @@ public interface StateView {
     /**
      * @param issuer empty if the peer has none or is locked
      * @param subject the SHA-256 of the subject that the name is bound to; empty if it is not bound
+     * @param registeredBy the issuer that owns the name, even if it is locked or erased
      */
-    record JwtOwner(String issuer, ByteString subject) {}
+    record JwtOwner(String issuer, ByteString subject, String registeredBy, boolean suspended) {}
 
     /** Returns the peer's tokens, including expired ones, in the order of their hashes. */
     List<TokenView> tokens(String peer);
@@ -185,6 +187,9 @@ public interface StateView {
     OutboxView outbox();
 
     GroupView groups();
+
+    /** @param isolated the issuers with a boundary around their users */
+    IsolationView isolation(Set<String> isolated);
 
     WebhookView webhooks();
 

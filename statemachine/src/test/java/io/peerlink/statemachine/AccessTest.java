@@ -30,6 +30,7 @@ import io.peerlink.log.v1.Command;
 import io.peerlink.log.v1.Request;
 import io.peerlink.state.v1.Role;
 import io.peerlink.statemachine.Outcome.RequestResult;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -184,7 +185,7 @@ final class AccessTest {
         assertThat(scenario.executeOne("bob", invite("team", "bob"))).isEqualTo(refused(Rejection.NOT_A_MEMBER));
         done("alice", invite("team", "bob"));
         done("alice", invite("team", "bob"));
-        assertThat(scenario.view().invitationsOf("bob", "", 10))
+        assertThat(scenario.view().invitationsOf("bob", Set.of(), "", 10))
                 .extracting(StateView.InvitationView::group, StateView.InvitationView::by)
                 .containsExactly(org.assertj.core.groups.Tuple.tuple("team", "alice"));
         done("bob", joinGroup("team"));
@@ -322,7 +323,7 @@ final class AccessTest {
         done("bob", setBlocked("dave", false));
         done("dave", invite("trap", "bob"));
         done("bob", setBlocked("dave", true));
-        assertThat(scenario.view().invitationsOf("bob", "", 10))
+        assertThat(scenario.view().invitationsOf("bob", Set.of(), "", 10))
                 .as("the invitations are deleted")
                 .isEmpty();
         done("bob", setBlocked("dave", false));

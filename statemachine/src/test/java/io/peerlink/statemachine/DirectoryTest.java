@@ -8,6 +8,7 @@ import io.peerlink.log.v1.SetProfile;
 import io.peerlink.statemachine.store.ColumnFamily;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -54,7 +55,7 @@ final class DirectoryTest {
         List<String> peers = new ArrayList<>();
         ByteString after = ByteString.EMPTY;
         do {
-            ChatView.ProfilePage page = scenario.view().chat().search("viewer", prefix, tag, after, 1);
+            ChatView.ProfilePage page = scenario.view().chat().search("viewer", Set.of(), prefix, tag, after, 1);
             page.profiles().forEach(profile -> peers.add(profile.peer()));
             after = page.next();
         } while (!after.isEmpty());

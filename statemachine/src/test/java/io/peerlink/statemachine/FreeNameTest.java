@@ -12,6 +12,7 @@ import io.peerlink.statemachine.StateView.RecipientState;
 import io.peerlink.statemachine.state.Tables;
 import io.peerlink.statemachine.store.ColumnFamily;
 import io.peerlink.statemachine.store.KeyCodec;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -62,7 +63,7 @@ final class FreeNameTest {
         scenario.execute("alice", Commands.createPrivateGroup("team"));
 
         assertThat(scenario.executeOne("bob", Commands.joinGroup("team"))).isEqualTo(refused(Rejection.NOT_INVITED));
-        assertThat(scenario.view().invitationsOf("bob", "", 10)).isEmpty();
+        assertThat(scenario.view().invitationsOf("bob", Set.of(), "", 10)).isEmpty();
         assertThat(scenario.executeOne("mallory", Commands.markRead("team", 0)))
                 .isEqualTo(refused(Rejection.UNKNOWN_CONVERSATION));
         for (String peer : new String[] {"bob", "carol"}) {

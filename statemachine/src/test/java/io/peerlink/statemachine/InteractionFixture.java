@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
@@ -221,7 +222,7 @@ final class InteractionFixture {
                         .webhook("alice")
                         .map(webhook -> webhook.paused() ? "paused" : "active")
                         .orElse(GONE);
-            case INVITATION -> view.invitationsOf("bob", "", 10).isEmpty() ? GONE : "open";
+            case INVITATION -> view.invitationsOf("bob", Set.of(), "", 10).isEmpty() ? GONE : "open";
             case ROLE ->
                 view.groups()
                         .group("alice", "plan")

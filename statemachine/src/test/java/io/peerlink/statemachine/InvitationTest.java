@@ -11,6 +11,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.peerlink.log.v1.Request;
 import io.peerlink.statemachine.Outcome.RequestResult;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -61,7 +62,7 @@ final class InvitationTest {
         done("carol", invite("c0", "bob"));
         done("alice", delete("a0"));
         assertThat(waiting("bob")).containsExactly("a1", "c0");
-        assertThat(scenario.view().invitationsOf("bob", "", 1))
+        assertThat(scenario.view().invitationsOf("bob", Set.of(), "", 1))
                 .as("hidden invitations do not shorten a page")
                 .hasSize(1);
 
@@ -93,7 +94,7 @@ final class InvitationTest {
     }
 
     private List<String> waiting(String peer) {
-        return scenario.view().invitationsOf(peer, "", 100).stream()
+        return scenario.view().invitationsOf(peer, Set.of(), "", 100).stream()
                 .map(StateView.InvitationView::group)
                 .toList();
     }

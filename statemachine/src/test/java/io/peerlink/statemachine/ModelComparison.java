@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 
 /** Runs every query against the state machine, with small pages, and compares the results with the model. */
@@ -211,9 +212,9 @@ final class ModelComparison {
         assertThat(view.isBlocked(name, "nobody")).isFalse();
         Map<String, String> invitations = new TreeMap<>(peer.invitations);
         invitations.keySet().removeIf(group -> Objects.requireNonNull(model.groups.get(group)).deleted);
-        assertThat(view.invitationsOf(name, "", 100).stream().map(InvitationView::group))
+        assertThat(view.invitationsOf(name, Set.of(), "", 100).stream().map(InvitationView::group))
                 .containsExactlyElementsOf(invitations.keySet());
-        assertThat(view.invitationsOf(name, "", 100).stream().map(InvitationView::by))
+        assertThat(view.invitationsOf(name, Set.of(), "", 100).stream().map(InvitationView::by))
                 .containsExactlyElementsOf(invitations.values());
     }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.peerlink.log.v1.ChangeGroup;
 import io.peerlink.statemachine.Outcome.RequestResult;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -117,8 +118,8 @@ final class RoomSettingsTest {
                 Commands.createGroup("gone"),
                 Commands.delete("gone"));
 
-        GroupView.GroupPage first = scenario.view().groups().publicGroups("bob", "", 1);
-        GroupView.GroupPage second = scenario.view().groups().publicGroups("bob", first.nextAfter(), 1);
+        GroupView.GroupPage first = scenario.view().groups().publicGroups("bob", Set.of(), "", 1);
+        GroupView.GroupPage second = scenario.view().groups().publicGroups("bob", Set.of(), first.nextAfter(), 1);
 
         assertThat(first.groups()).map(GroupView.Group::name).containsExactly("attic");
         assertThat(first.nextAfter()).isEqualTo("attic");

@@ -85,6 +85,7 @@ public enum ExitCode {
                     UNVERIFIED_REPLY,
                     UNTRUSTED_ROUTER,
                     REGISTRATION_CLOSED,
+                    SUSPENDED,
                     INVITE_NEEDED,
                     INVITE_INVALID,
                     BANNED,

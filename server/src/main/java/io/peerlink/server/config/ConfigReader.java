@@ -236,6 +236,7 @@ final class ConfigReader {
                 number("limits.inbox-messages", 0, 1_000_000_000_000L),
                 bytes("limits.inbox-bytes", 0, 1024L * 1024 * MIB),
                 (int) number("limits.groups-per-peer", 0, 1_000_000),
+                (int) number("limits.managed-groups-per-peer", 0, 100_000_000),
                 (int) number("limits.members-per-group", 0, 1_000_000),
                 (int) number("limits.invitations-per-peer", 0, 1_000_000),
                 (int) number("limits.blocked-per-peer", 0, 1_000_000),

@@ -10,6 +10,8 @@ import java.security.PublicKey;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import javax.crypto.SecretKey;
 import javax.crypto.spec.SecretKeySpec;
 
@@ -20,7 +22,7 @@ import javax.crypto.spec.SecretKeySpec;
  * @param iss the required {@code iss} claim
  * @param audience must be among the values of the {@code aud} claim
  * @param nameClaim the claim that holds the peer's name
- * @param deriveNames whether a claim that is not a valid name gets a derived one
+ * @param deriveNames which claims get a derived name
  * @param reservedPrefix only this issuer can create names that start with it; empty for none
  * @param scopeClaim the claim that can narrow {@code scopes}; empty to ignore the JWT's scopes
  * @param scopes the most that a JWT of this issuer can grant
@@ -33,11 +35,32 @@ public record Issuer(
         List<JwtAlgorithm> algorithms,
         Keys keys,
         String nameClaim,
-        boolean deriveNames,
+        DeriveNames deriveNames,
         String reservedPrefix,
         String scopeClaim,
         List<TokenScope> scopes,
-        boolean confined) {
+        boolean confined,
+        UserRules rules) {
+
+    /** The values of {@code derive-names}. */
+    public enum DeriveNames {
+        NEVER,
+        /** For a claim that is not a valid name. */
+        IF_NEEDED,
+        /** For every user that does not have a plain name yet. */
+        ALWAYS
+    }
+
+    /**
+     * The restrictions on an issuer's users.
+     *
+     * @param sendsPerMinute 0 for no limit
+     * @param fixedProfiles whether only the back end changes profiles
+     */
+    public record UserRules(int sendsPerMinute, boolean isolated, boolean fixedProfiles, boolean emojiReactions) {
+        public static final UserRules NONE = new UserRules(0, false, false, false);
+    }
+
     public Issuer {
         algorithms = List.copyOf(algorithms);
         scopes = List.copyOf(scopes);
@@ -53,16 +76,31 @@ public record Issuer(
                         .max(Comparator.comparingInt(issuer -> issuer.reservedPrefix.length())));
     }
 
+    /** Returns the names of the isolated issuers. */
+    public static Set<String> isolated(List<Issuer> issuers) {
+        return issuers.stream()
+                .filter(issuer -> issuer.rules.isolated())
+                .map(Issuer::name)
+                .collect(Collectors.toUnmodifiableSet());
+    }
+
     /** Returns the peer name for a value of the name claim, or empty if this issuer's JWTs cannot have that value. */
     public Optional<String> peerName(String claim) {
         return IssuerNames.isPlain(claim)
                 ? Optional.of(claim)
-                : IssuerNames.derive(name, claim).filter(any -> deriveNames);
+                : IssuerNames.derive(name, claim).filter(any -> deriveNames != DeriveNames.NEVER);
+    }
+
+    /** Returns the name that a new user gets in place of this claim, if the claim is a valid name and the issuer derives one anyway. */
+    public Optional<String> nameInPlaceOf(String claim) {
+        return deriveNames == DeriveNames.ALWAYS && IssuerNames.isPlain(claim) && !derives(claim)
+                ? IssuerNames.derive(name, claim)
+                : Optional.empty();
     }
 
     /** Returns true if the name has the form of this issuer's derived names. */
     public boolean derives(String peer) {
-        return deriveNames && IssuerNames.hasDerivedForm(name, peer);
+        return deriveNames != DeriveNames.NEVER && IssuerNames.hasDerivedForm(name, peer);
     }
 
     /** The source of the issuer's verification keys. */

@@ -13,6 +13,7 @@ import java.security.spec.X509EncodedKeySpec;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -33,7 +34,12 @@ final class IssuersReader {
             "reserved-prefix",
             "scope-claim",
             "scopes",
-            "direct-messages");
+            "direct-messages",
+            "sends-per-minute",
+            "profiles",
+            "reactions",
+            "isolated");
+    private static final int SENDS_PER_MINUTE_MAX = 1_000_000;
     private static final List<TokenScope> ALL_SCOPES =
             List.of(TokenScope.SCOPE_SEND, TokenScope.SCOPE_RECEIVE, TokenScope.SCOPE_MANAGE);
     private static final Pattern LOOPBACK = Pattern.compile("localhost|127(\\.[0-9]{1,3}){3}|\\[::1]");
@@ -77,14 +83,16 @@ final class IssuersReader {
         String audience = nonEmpty("audience");
         List<JwtAlgorithm> algorithms = algorithms();
         String nameClaim = entry.hasPath("name-claim") ? nonEmpty("name-claim") : "sub";
-        boolean deriveNames = !entry.hasPath("derive-names") || StrictValues.flag(entry, "derive-names");
+        Issuer.DeriveNames deriveNames = deriveNames();
         String prefix = entry.hasPath("reserved-prefix") ? reservedPrefix(earlier) : "";
         String scopeClaim = entry.hasPath("scope-claim") ? entry.getString("scope-claim") : "scope";
         List<TokenScope> scopes = entry.hasPath("scopes") ? scopes() : ALL_SCOPES;
-        String recipients = entry.hasPath("direct-messages") ? entry.getString("direct-messages") : "anyone";
-        if (!List.of("anyone", "back-end").contains(recipients)) {
-            problem("direct-messages \"" + recipients + "\" must be anyone or back-end");
-        }
+        boolean confined = isRestricted("direct-messages", "anyone", "back-end");
+        Issuer.UserRules rules = new Issuer.UserRules(
+                sendsPerMinute(),
+                entry.hasPath("isolated") && StrictValues.flag(entry, "isolated"),
+                isRestricted("profiles", "user", "back-end"),
+                isRestricted("reactions", "any", "emoji"));
         return keys(algorithms)
                 .map(keys -> new Issuer(
                         name,
@@ -97,7 +105,39 @@ final class IssuersReader {
                         prefix,
                         scopeClaim,
                         scopes,
-                        recipients.equals("back-end")));
+                        confined,
+                        rules));
+    }
+
+    /** Reads a key with two values, and returns true for the one that is not the default. */
+    private boolean isRestricted(String key, String byDefault, String restricted) {
+        String value = entry.hasPath(key) ? entry.getString(key) : byDefault;
+        if (!List.of(byDefault, restricted).contains(value)) {
+            problem(key + " \"" + value + "\" must be " + byDefault + " or " + restricted);
+        }
+        return value.equals(restricted);
+    }
+
+    private Issuer.DeriveNames deriveNames() {
+        String value = entry.hasPath("derive-names") ? entry.getString("derive-names") : "true";
+        return switch (value.toLowerCase(Locale.ROOT)) {
+            case "always" -> Issuer.DeriveNames.ALWAYS;
+            case "true", "yes", "on" -> Issuer.DeriveNames.IF_NEEDED;
+            case "false", "no", "off" -> Issuer.DeriveNames.NEVER;
+            default -> {
+                problem("derive-names \"" + value + "\" must be true, false or always");
+                yield Issuer.DeriveNames.NEVER;
+            }
+        };
+    }
+
+    private int sendsPerMinute() {
+        long sends = entry.hasPath("sends-per-minute") ? StrictValues.wholeNumber(entry, "sends-per-minute") : 0;
+        if (sends < 0 || sends > SENDS_PER_MINUTE_MAX) {
+            problem("sends-per-minute " + sends + " must be from 0 to " + SENDS_PER_MINUTE_MAX
+                    + "; 0 disables the limit");
+        }
+        return (int) sends;
     }
 
     private String reservedPrefix(List<Issuer> earlier) {
@@ -132,10 +172,11 @@ final class IssuersReader {
         for (String scope : nonEmptyList("scopes")) {
             switch (scope) {
                 case "send" -> scopes.add(TokenScope.SCOPE_SEND);
+                case "interact" -> scopes.add(TokenScope.SCOPE_INTERACT);
                 case "receive" -> scopes.add(TokenScope.SCOPE_RECEIVE);
                 case "self" -> scopes.add(TokenScope.SCOPE_SELF);
                 case "manage" -> scopes.add(TokenScope.SCOPE_MANAGE);
-                default -> problem("scope \"" + scope + "\" must be send, receive, self or manage");
+                default -> problem("scope \"" + scope + "\" must be send, interact, receive, self or manage");
             }
         }
         return scopes;

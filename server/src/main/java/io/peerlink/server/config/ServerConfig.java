@@ -285,6 +285,7 @@ public record ServerConfig(
             long inboxMessages,
             long inboxBytes,
             int groupsPerPeer,
+            int managedGroupsPerPeer,
             int membersPerGroup,
             int invitationsPerPeer,
             int blockedPerPeer,

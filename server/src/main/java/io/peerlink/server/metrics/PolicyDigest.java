@@ -14,6 +14,8 @@ import java.util.zip.CRC32C;
  * port is unauthenticated, so no secret contributes to it. Neither does anything that depends on the machine.
  */
 final class PolicyDigest {
+    private static final int MANAGED_GROUPS_DEFAULT = 100_000;
+
     private PolicyDigest() {}
 
     /** Returns 32 bits, which a gauge holds exactly. Resolves host names. */
@@ -24,6 +26,7 @@ final class PolicyDigest {
         config.access().issuers().stream()
                 .sorted(Comparator.comparing(Issuer::name))
                 .forEach(issuer -> values.addAll(issuer(issuer)));
+        values.addAll(newerSettings(config));
         CRC32C checksum = new CRC32C();
         values.forEach(value -> checksum.update((value + "\0").getBytes(StandardCharsets.UTF_8)));
         return checksum.getValue();
@@ -61,11 +64,31 @@ final class PolicyDigest {
                 names(issuer.algorithms()),
                 keys(issuer.keys()),
                 issuer.nameClaim(),
-                issuer.deriveNames(),
+                issuer.deriveNames() != Issuer.DeriveNames.NEVER,
                 issuer.reservedPrefix(),
                 issuer.scopeClaim(),
                 names(issuer.scopes()),
                 issuer.confined());
+    }
+
+    /** The settings that release 0.4.0 lacks count only if they are set, so that a rolling upgrade raises no alert. */
+    private static List<Object> newerSettings(ServerConfig config) {
+        List<Object> values = new ArrayList<>();
+        if (config.limits().managedGroupsPerPeer() != MANAGED_GROUPS_DEFAULT) {
+            values.add(config.limits().managedGroupsPerPeer());
+        }
+        config.access().issuers().stream()
+                .filter(issuer -> !issuer.rules().equals(Issuer.UserRules.NONE)
+                        || issuer.deriveNames() == Issuer.DeriveNames.ALWAYS)
+                .sorted(Comparator.comparing(Issuer::name))
+                .forEach(issuer -> values.addAll(List.of(
+                        issuer.name(),
+                        issuer.deriveNames(),
+                        issuer.rules().sendsPerMinute(),
+                        issuer.rules().isolated(),
+                        issuer.rules().fixedProfiles(),
+                        issuer.rules().emojiReactions())));
+        return values;
     }
 
     private static List<String> names(List<? extends Enum<?>> values) {

@@ -35,6 +35,8 @@ final class IssuersReaderTest {
         assertThat(issuer.nameClaim()).isEqualTo("sub");
         assertThat(issuer.scopeClaim()).isEqualTo("scope");
         assertThat(issuer.scopes()).hasSize(3);
+        assertThat(issuer.rules()).isEqualTo(Issuer.UserRules.NONE);
+        assertThat(issuer.deriveNames()).isEqualTo(Issuer.DeriveNames.IF_NEEDED);
     }
 
     @Test
@@ -44,7 +46,13 @@ final class IssuersReaderTest {
         refused(BASE + JWKS + ", algorithms = []", "algorithms must not be empty");
         refused(BASE + JWKS + ", algorithms = [none]", "must be one of");
         refused(BASE + JWKS + ", algorithms = [RS256, HS256]", "HS256 needs secret-file");
-        refused(BASE + JWKS + ", scopes = [admin]", "must be send, receive, self or manage");
+        refused(BASE + JWKS + ", scopes = [admin]", "must be send, interact, receive, self or manage");
+        refused(BASE + JWKS + ", sends-per-minute = -1", "sends-per-minute -1 must be from 0 to 1000000");
+        refused(BASE + JWKS + ", sends-per-minute = 0.5", "not a whole number");
+        refused(BASE + JWKS + ", profiles = backend", "profiles \"backend\" must be user or back-end");
+        refused(BASE + JWKS + ", reactions = emojis", "reactions \"emojis\" must be any or emoji");
+        refused(BASE + JWKS + ", isolated = maybe", "isolated");
+        refused(BASE + JWKS + ", derive-names = never", "must be true, false or always");
         refused(BASE + JWKS + ", secret = hunter2", "unknown key secret");
         refused(BASE + JWKS + ", secret-file = s", "exactly one of");
         refused(BASE + JWKS + " }, { " + BASE + JWKS + ", name = other", "the same name or iss");

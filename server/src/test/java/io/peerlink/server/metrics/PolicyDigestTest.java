@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 final class PolicyDigestTest {
@@ -52,6 +53,22 @@ final class PolicyDigestTest {
                 .isEqualTo(issuers(issuer("b", SECRET), issuer("a", SECRET + ", scopes = [manage, send, receive]")))
                 .isNotEqualTo(issuers(issuer("a", SECRET), issuer("b", SECRET + ", scopes = [send]")))
                 .isNotEqualTo(issuers(issuer("a", SECRET)));
+    }
+
+    @Test
+    void coversTheRulesForUsers() {
+        assertThat(Stream.of(
+                                "",
+                                "sends-per-minute = 1",
+                                "sends-per-minute = 2",
+                                "profiles = back-end",
+                                "reactions = emoji",
+                                "isolated = true",
+                                "derive-names = always",
+                                "derive-names = false",
+                                "scopes = [interact]")
+                        .map(rule -> issuers(issuer("a", SECRET + ", " + rule))))
+                .doesNotHaveDuplicates();
     }
 
     @Test

@@ -41,6 +41,7 @@ public final class CommandApplier {
     private final TokenApplier tokens;
     private final PeerRequestApplier peerRequest;
     private final QueueApplier queues;
+    private final OperatorApplier operators;
     private final EntryState state;
 
     public CommandApplier(EntryState state) {
@@ -57,6 +58,7 @@ public final class CommandApplier {
         compareState = new CompareStateApplier(state);
         access = new AccessApplier(state);
         queues = new QueueApplier(state);
+        operators = new OperatorApplier(state, requests.groupChanges());
         this.state = state;
     }
 
@@ -104,7 +106,7 @@ public final class CommandApplier {
             case WEBHOOK_COMMAND ->
                 sinceApplications(() -> new WebhookApplier(state).apply(command.getWebhookCommand()));
             case WEBHOOK_PROGRESS -> new WebhookApplier(state).progress(command.getWebhookProgress());
-            case OPERATOR_COMMAND -> new OperatorApplier(state).apply(command.getOperatorCommand());
+            case OPERATOR_COMMAND -> operators.apply(command.getOperatorCommand());
             case CHAT_COMMAND -> new ChatApplier(state, command.getChatCommand()).apply();
             case COMPLETE_PURGE -> {
                 Purges.complete(state, command.getCompletePurge().getIndex());

@@ -10,6 +10,8 @@ import io.peerlink.state.v1.ScheduleState;
 import io.peerlink.statemachine.Formats;
 import io.peerlink.statemachine.Outcome;
 import io.peerlink.statemachine.Rejection;
+import io.peerlink.statemachine.apply.application.UserApplier;
+import io.peerlink.statemachine.apply.group.ChangeGroupApplier;
 import io.peerlink.statemachine.apply.group.JoinGroupApplier;
 import io.peerlink.statemachine.apply.shared.ScheduleEndings;
 import io.peerlink.statemachine.state.EntryState;
@@ -18,16 +20,18 @@ import io.peerlink.statemachine.state.Schedules;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Applies an operator's changes to schedules, webhooks, group ownership and the hold. */
+/** Applies an operator's changes to schedules, webhooks, groups, suspensions and the hold. */
 final class OperatorApplier {
     private final EntryState state;
+    private final ChangeGroupApplier groups;
 
-    OperatorApplier(EntryState state) {
+    OperatorApplier(EntryState state, ChangeGroupApplier groups) {
         this.state = state;
+        this.groups = groups;
     }
 
     Outcome apply(OperatorCommand command) {
-        if (!state.entry().reached(Formats.VERSION_0_4)) {
+        if (!state.entry().reached(Formats.of(command))) {
             return new Outcome.Refused(Rejection.BAD_REQUEST);
         }
         return switch (command.getKindCase()) {
@@ -49,6 +53,12 @@ final class OperatorApplier {
                 Hold.set(state, command.getHold());
                 yield new Outcome.Done();
             }
+            case SUSPEND ->
+                new UserApplier(state)
+                        .suspendAsOperator(
+                                command.getSuspend().getPeer(),
+                                command.getSuspend().getSuspended());
+            case CHANGE_GROUP -> new Outcome.Executed(groups.applyAsOperator(command.getChangeGroup()));
             case KIND_NOT_SET -> new Outcome.Refused(Rejection.BAD_REQUEST);
         };
     }

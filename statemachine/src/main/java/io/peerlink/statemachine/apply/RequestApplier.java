@@ -56,6 +56,11 @@ final class RequestApplier {
         return schedules;
     }
 
+    /** Returns the applier of group changes, which holds this entry's limit on deletions. */
+    ChangeGroupApplier groupChanges() {
+        return changeGroup;
+    }
+
     private boolean isScheduled(Request request) {
         return request.getSendMessage().hasSchedule() && state.entry().supports(Formats.APPLICATIONS);
     }
@@ -71,24 +76,19 @@ final class RequestApplier {
         if (isScheduled(request)) {
             return 1;
         }
-        return request.hasSendMessage()
-                ? sendMessage.countWithSameResult(
-                        peer, request.getSendMessage(), bodies(request.getSendMessage(), from, Integer.MAX_VALUE))
-                : Math.max(1, request.getChecksumsCount()) - from;
+        if (!request.hasSendMessage()) {
+            return Math.max(1, request.getChecksumsCount()) - from;
+        }
+        int allowance = state.userRules().allowance(peer);
+        List<ByteString> bodies =
+                bodies(request.getSendMessage(), from, allowance == 0 ? Integer.MAX_VALUE : allowance);
+        return allowance == 0 ? bodies.size() : sendMessage.countWithSameResult(peer, request.getSendMessage(), bodies);
     }
 
     /** Executes the request. For a send, it sends at most {@code count} messages, starting at index {@code from}. */
     RequestResult apply(String peer, Request request, int from, int count) {
         return switch (request.getKindCase()) {
-            case SEND_MESSAGE ->
-                isScheduled(request)
-                        ? schedules.add(
-                                peer,
-                                token,
-                                request.getSendMessage(),
-                                bodies(request.getSendMessage(), from, 1).get(0))
-                        : sendMessage.apply(
-                                peer, request.getSendMessage(), bodies(request.getSendMessage(), from, count));
+            case SEND_MESSAGE -> send(peer, request, from, count);
             case CREATE_GROUP -> createGroup.createGroup(peer, request.getCreateGroup());
             case JOIN_GROUP -> joinGroup.apply(peer, request.getJoinGroup());
             case LEAVE_GROUP -> leaveGroup.apply(peer, request.getLeaveGroup());
@@ -99,7 +99,10 @@ final class RequestApplier {
             case EXPIRE_DELIVERIES -> expireDeliveries.apply(peer, request.getExpireDeliveries());
             case CREATE_QUEUE -> sinceQueues(() -> createGroup.createQueue(peer, request.getCreateQueue()));
             case END_DELIVERY -> sinceQueues(() -> new EndDeliveryApplier(state).apply(peer, request.getEndDelivery()));
-            case SET_PROFILE -> sinceQueues(() -> new ProfileApplier(state).setProfile(peer, request.getSetProfile()));
+            case SET_PROFILE ->
+                state.userRules().of(peer).getFixedProfiles()
+                        ? new RequestResult.Refused(Rejection.PROFILE_FIXED)
+                        : sinceQueues(() -> new ProfileApplier(state).setProfile(peer, request.getSetProfile()));
             case HIDE_PRESENCE ->
                 sinceQueues(() -> new ProfileApplier(state).hidePresence(peer, request.getHidePresence()));
             // An unknown rejection number from a later version is still a rejection. The exact reason does not affect
@@ -109,6 +112,22 @@ final class RequestApplier {
                         Rejection.of(request.getRefused().getRejection()).orElse(Rejection.BAD_REQUEST));
             case KIND_NOT_SET -> new RequestResult.Refused(Rejection.BAD_REQUEST);
         };
+    }
+
+    private RequestResult send(String peer, Request request, int from, int count) {
+        if (state.userRules().allowance(peer) == 0) {
+            return new RequestResult.Refused(
+                    Rejection.ALLOWANCE_USED, state.userRules().waitMs(peer));
+        }
+        SendMessage send = request.getSendMessage();
+        List<ByteString> bodies = bodies(send, from, isScheduled(request) ? 1 : count);
+        RequestResult result = isScheduled(request)
+                ? schedules.add(peer, token, send, bodies.get(0))
+                : sendMessage.apply(peer, send, bodies);
+        if (!(result instanceof RequestResult.Refused)) {
+            state.userRules().charge(peer, bodies.size());
+        }
+        return result;
     }
 
     /** Executes a request that needs log format 13. Before that format it is rejected as unknown, as an older router would do. */

@@ -46,6 +46,9 @@ final class SessionRequestsApplier {
         if (command.hasJwt() && !Callers.isValid(state, command.getPeer(), command.getJwt())) {
             return new Outcome.Refused(Rejection.BAD_TOKEN);
         }
+        if (peer.getSuspended()) {
+            return new Outcome.Refused(Rejection.SUSPENDED);
+        }
         ledger.use(state);
         settle(ledger, command.getLowestUnsettled());
         requests.beginCommand(command.getToken());

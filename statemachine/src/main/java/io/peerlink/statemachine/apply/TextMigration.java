@@ -15,15 +15,15 @@ import java.util.HexFormat;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Migrates text that was stored before log format 16. It deletes the titles of deleted groups, and merges equivalent
- * reaction keys. The command that raises the format runs the first step, and ticks run the rest.
+ * Migrates what was stored before log format 16. It deletes the titles of deleted groups, indexes the public groups, and merges
+ * equivalent reaction keys. The command that raises the format runs the first step, and ticks run the rest.
  */
 final class TextMigration {
     private static final int ROWS_PER_STEP = 300;
     private static final int PEERS_PER_STEP = 50;
 
     // The phases, in order. Tasks store these numbers.
-    private static final int TITLES = 0;
+    private static final int GROUPS = 0;
     private static final int REACTIONS = 1;
 
     private final EntryState state;
@@ -34,7 +34,7 @@ final class TextMigration {
     }
 
     void start() {
-        step(TITLES, KeyCodec.prefix(""));
+        step(GROUPS, KeyCodec.prefix(""));
     }
 
     void resume(ScheduledTask due, RowBudget tick) {
@@ -45,7 +45,7 @@ final class TextMigration {
     private void step(int phase, byte[] start) {
         byte[] from = start;
         while (from != null && budget.take()) {
-            from = phase == TITLES ? nextGroup(from) : nextMessage(from);
+            from = phase == GROUPS ? nextGroup(from) : nextMessage(from);
         }
         if (from != null) {
             state.taskQueue()
@@ -56,7 +56,7 @@ final class TextMigration {
                             phase,
                             0,
                             HexFormat.of().formatHex(from)));
-        } else if (phase == TITLES) {
+        } else if (phase == GROUPS) {
             step(REACTIONS, KeyCodec.numbered("", 0));
         }
     }
@@ -70,6 +70,10 @@ final class TextMigration {
         String group = KeyCodec.nameAt(row.key(), 0);
         if (!row.value().getTitle().isEmpty() && state.nameKind(group) == NameKind.DELETED_GROUP) {
             state.groups().forgetTitle(group);
+            budget.charge(2);
+        }
+        if (!row.value().getPrivate() && state.nameKind(group) == NameKind.GROUP) {
+            state.groups().setPublic(group, true);
             budget.charge(2);
         }
         return KeyCodec.after(row.key());

@@ -113,7 +113,12 @@ public final class StateMachine implements AutoCloseable {
             store.enableBlobFiles();
         }
         Transaction transaction = store.begin();
-        EntryState.Entry entry = new EntryState.Entry(position, batch.getFormat(), epoch, clusterFormat);
+        EntryState.Entry entry = new EntryState.Entry(
+                position,
+                batch.getFormat(),
+                epoch,
+                clusterFormat,
+                batch.getFormat() >= Formats.VERSION_0_5 ? batch.getIssuersList() : List.of());
         EntryState state = new EntryState(transaction, entry, clockMs, memory);
         CommandApplier applier = new CommandApplier(state);
         applier.migrate(view.clusterFormat());

@@ -16,6 +16,7 @@ final class ConversationActivity {
     private long firstPosition;
     private long secondPosition;
     private boolean hasNewMessages;
+    private boolean listedByMembers;
 
     ConversationActivity(String conversation, ConversationRecord stored) {
         this.conversation = conversation;
@@ -39,6 +40,10 @@ final class ConversationActivity {
             lastSender = sender;
             streakAfter = firstSequence - 1;
         }
+    }
+
+    void listedByMembers() {
+        listedByMembers = true;
     }
 
     /** Makes the unread count read the messages up to this sequence, so that it finds the retracted ones. */
@@ -79,6 +84,9 @@ final class ConversationActivity {
                     ? firstPosition
                     : ConversationLists.moveToFront(
                             transaction, inboxes.of(sides.get(1)), conversation, secondPosition, activeAtMs, shared);
+        }
+        if (listedByMembers) {
+            activeIndex = entry.position().index();
         }
         record.setActiveAtMs(activeAtMs)
                 .setActiveIndex(activeIndex)

@@ -5,8 +5,8 @@ import io.peerlink.statemachine.store.KeyCodec;
 import io.peerlink.statemachine.store.Transaction;
 
 /**
- * Keeps each peer's direct conversations in the order of their last messages. Groups have no rows here, because that
- * would take a write per member and message. Stateless.
+ * Keeps each peer's direct conversations and managed groups in the order of their last messages. Other groups have no rows here, because
+ * that takes a read per member and message, and a peer has few of them. Stateless.
  *
  * <p>A list is a sequence of buckets. A bucket's position is the time at which it opened, in 1/1,024 ms. A message moves its conversation
  * to the newest bucket, and writes no row if it is already there. Every conversation of a bucket was thus last active before those of all

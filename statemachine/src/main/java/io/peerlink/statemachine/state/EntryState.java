@@ -1,5 +1,6 @@
 package io.peerlink.statemachine.state;
 
+import io.peerlink.log.v1.IssuerRules;
 import io.peerlink.state.v1.AppliedRecord;
 import io.peerlink.state.v1.NameKind;
 import io.peerlink.statemachine.Effect;
@@ -30,6 +31,7 @@ public final class EntryState {
     private final Groups groups;
     private final Peers peers;
     private final Invites invites;
+    private final UserRules userRules;
     private final Tokens tokens;
     private final Webhooks webhooks;
     private final Queues queues;
@@ -47,8 +49,9 @@ public final class EntryState {
      * @param format the batch's log format
      * @param epoch identifies the cluster history that the entry belongs to
      * @param clusterFormat the highest format applied, including this entry's
+     * @param issuers the restrictions on users; empty before log format 16
      */
-    public record Entry(LogPosition position, int format, long epoch, int clusterFormat) {
+    public record Entry(LogPosition position, int format, long epoch, int clusterFormat, List<IssuerRules> issuers) {
         /**
          * Returns true if the entry has this format or a later one. Behaviour that a format introduced never applies to older entries,
          * because every version must derive the same rows from the same log.
@@ -110,6 +113,7 @@ public final class EntryState {
         this.peers = new Peers(transaction, tokens, webhooks, clockMs);
         this.schedules = new Schedules(transaction, peers, queues, taskQueue, clockMs);
         this.invites = new Invites(transaction, clockMs);
+        this.userRules = new UserRules(transaction, entry.issuers(), clockMs);
     }
 
     public Transaction transaction() {
@@ -142,6 +146,10 @@ public final class EntryState {
 
     public Peers peers() {
         return peers;
+    }
+
+    public UserRules userRules() {
+        return userRules;
     }
 
     public Tokens tokens() {

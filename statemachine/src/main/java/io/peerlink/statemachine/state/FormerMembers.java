@@ -36,20 +36,37 @@ public final class FormerMembers {
 
     /** Records a past membership. A group without messages gets no row, so a name that can be freed has none. */
     public static void add(Transaction transaction, String group, String peer, Interval membership, boolean couldSend) {
+        add(transaction, group, peer, membership, couldSend, false);
+    }
+
+    /** Records the messages of a back end that is not a member, so that its export and its erasure find them. */
+    public static void addSender(Transaction transaction, String group, String backEnd, Interval messages) {
+        add(transaction, group, backEnd, messages, true, true);
+    }
+
+    private static void add(
+            Transaction transaction,
+            String group,
+            String peer,
+            Interval membership,
+            boolean couldSend,
+            boolean outsider) {
         if (membership.last() == 0) {
             return;
         }
         FormerMemberRecord.Builder former = FormerMemberRecord.newBuilder()
                 .setAfterSequence(membership.first() - 1)
                 .setUntilSequence(membership.last())
-                .setCouldSend(couldSend);
+                .setCouldSend(couldSend)
+                .setNeverMember(outsider);
         FormerMemberRecord before = find(transaction, group, peer);
         if (before == null) {
             transaction.put(Tables.FORMER_MEMBERSHIPS, KeyCodec.names(peer, group), Empty.getDefaultInstance());
         } else {
             former.setAfterSequence(Math.min(former.getAfterSequence(), before.getAfterSequence()))
                     .setUntilSequence(Math.max(former.getUntilSequence(), before.getUntilSequence()))
-                    .setCouldSend(couldSend || before.getCouldSend());
+                    .setCouldSend(couldSend || before.getCouldSend())
+                    .setNeverMember(outsider && before.getNeverMember());
         }
         transaction.put(Tables.FORMER_MEMBERS, KeyCodec.names(group, peer), former.build());
     }

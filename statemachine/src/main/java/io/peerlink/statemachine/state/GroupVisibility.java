@@ -10,7 +10,30 @@ import org.jspecify.annotations.Nullable;
 
 /** What a group's settings show to a peer. Stateless. */
 public final class GroupVisibility {
+    /** The rights of a managed group's back end. It is never stored. */
+    public static final MemberRecord MANAGER =
+            MemberRecord.newBuilder().setRole(Role.ROLE_OWNER).build();
+
     private GroupVisibility() {}
+
+    /** Returns true if the peer is the back end of the issuer that manages the group. */
+    public static boolean manages(Rows rows, String group, String peer) {
+        String issuer = Groups.findOrEmpty(rows, group).getManagedBy();
+        return !issuer.isEmpty() && Peers.isBackEndOf(Peers.findOrEmpty(rows, peer), issuer);
+    }
+
+    /** Returns what the peer may do and read in a group: {@link #MANAGER}, its membership, or null. It says nothing about who receives. */
+    public static @Nullable MemberRecord rights(Rows rows, String group, String peer) {
+        if (Conversations.isDirect(group)) {
+            return null;
+        }
+        return manages(rows, group, peer) ? MANAGER : rows.get(Tables.MEMBERS, KeyCodec.names(group, peer));
+    }
+
+    /** Returns true if the peer may query the conversation, as a current or former participant or as its manager. */
+    public static boolean knows(Rows rows, String conversation, String peer) {
+        return Entitlements.isParticipant(rows, conversation, peer) || manages(rows, conversation, peer);
+    }
 
     /** Returns the sequence after which a current member can read every stored message. */
     public static long visibleAfter(Rows rows, String group, MemberRecord member) {
@@ -22,9 +45,7 @@ public final class GroupVisibility {
 
     /** Returns the last range that the viewer can read and that starts at or before the sequence, or null. It may end before the sequence. */
     public static @Nullable Interval latestVisible(Rows rows, String conversation, String viewer, long sequence) {
-        MemberRecord member = Conversations.isDirect(conversation)
-                ? null
-                : rows.get(Tables.MEMBERS, KeyCodec.names(conversation, viewer));
+        MemberRecord member = rights(rows, conversation, viewer);
         long after = member == null ? Interval.OPEN : visibleAfter(rows, conversation, member);
         return after < sequence
                 ? new Interval(after + 1, Interval.OPEN)
@@ -52,10 +73,7 @@ public final class GroupVisibility {
 
     /** Returns true if this is an announcement group in which the peer is neither an admin nor an owner. */
     public static boolean hidesMembers(Rows rows, String group, String peer) {
-        GroupRecord record = Conversations.isDirect(group) ? null : rows.get(Tables.GROUPS, KeyCodec.name(group));
-        return record != null
-                && record.getAnnouncements()
-                && !isAdmin(rows.get(Tables.MEMBERS, KeyCodec.names(group, peer)));
+        return Groups.findOrEmpty(rows, group).getAnnouncements() && !isAdmin(rights(rows, group, peer));
     }
 
     /** Returns true for an admin or an owner. */

@@ -11,6 +11,7 @@ import io.peerlink.state.v1.NameKind;
 import io.peerlink.state.v1.NameRecord;
 import io.peerlink.state.v1.Role;
 import io.peerlink.state.v1.TenureRecord;
+import io.peerlink.statemachine.Conversations;
 import io.peerlink.statemachine.Effect;
 import io.peerlink.statemachine.Formats;
 import io.peerlink.statemachine.MessageRetention;
@@ -25,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Groups with their members, roles and bans. Apply thread only.
  *
- * <p>Invariants: MEMBERS and MEMBERSHIPS hold the same pairs, and the counts in a GroupRecord match the group's rows.
+ * <p>Invariants: MEMBERS holds the same pairs as MEMBERSHIPS and MANAGED_MEMBERSHIPS together, and the counts in a GroupRecord match the group's rows.
  */
 public final class Groups {
     /** The limit on former readers recorded per group. Only admins can assign the reader role, but any peer can create a group. */
@@ -36,6 +37,7 @@ public final class Groups {
     private final MemberCache cache;
     private final Inboxes inboxes;
     private final long clockMs;
+    private final ManagedGroups managed;
     private final List<Effect> effects = new ArrayList<>();
     private long changes;
 
@@ -45,6 +47,11 @@ public final class Groups {
         this.cache = cache;
         this.inboxes = inboxes;
         this.clockMs = clockMs;
+        this.managed = new ManagedGroups(transaction, entry.position().index(), inboxes, clockMs);
+    }
+
+    public ManagedGroups managed() {
+        return managed;
     }
 
     /** Returns a counter that increases with every membership or role change in this entry. */
@@ -54,18 +61,63 @@ public final class Groups {
 
     /** Creates a group or queue under an unused name, with the creator as its first member. */
     public void create(NameKind kind, String group, String creator, Role role, boolean isPrivate) {
-        byte[] key = KeyCodec.name(group);
-        transaction.put(Tables.NAMES, key, NameRecord.newBuilder().setKind(kind).build());
-        transaction.put(
-                Tables.GROUPS,
-                key,
+        String issuer = entry.reached(Formats.VERSION_0_5)
+                ? Isolation.sideOfCreator(Peers.findOrEmpty(transaction, creator))
+                : "";
+        create(
+                kind,
+                group,
                 GroupRecord.newBuilder()
                         .setCreatedBy(creator)
-                        .setCreatedAtMs(clockMs)
                         .setPrivate(isPrivate)
-                        .setGeneration(generation(transaction, group))
-                        .build());
+                        .setIssuer(issuer));
         join(group, creator, 0, role);
+    }
+
+    /** Creates a private group without members under an unused name. */
+    public void createManaged(String group, String issuer, String creator) {
+        create(
+                NameKind.GROUP,
+                group,
+                GroupRecord.newBuilder()
+                        .setCreatedBy(creator)
+                        .setPrivate(true)
+                        .setIssuer(issuer)
+                        .setManagedBy(issuer));
+        managed.created(issuer, group);
+    }
+
+    private void create(NameKind kind, String group, GroupRecord.Builder record) {
+        transaction.put(
+                Tables.NAMES,
+                KeyCodec.name(group),
+                NameRecord.newBuilder().setKind(kind).build());
+        store(group, record.setCreatedAtMs(clockMs).setGeneration(generation(transaction, group)));
+        if (kind == NameKind.GROUP && !record.getPrivate()) {
+            setPublic(group, true);
+        }
+    }
+
+    /** Updates the index of public groups, which exists since log format 16. */
+    public void setPublic(String group, boolean isPublic) {
+        if (!entry.reached(Formats.VERSION_0_5)) {
+            return;
+        }
+        if (isPublic) {
+            transaction.put(Tables.PUBLIC_GROUPS, KeyCodec.name(group), Empty.getDefaultInstance());
+        } else if (transaction.get(Tables.PUBLIC_GROUPS, KeyCodec.name(group)) != null) {
+            transaction.delete(Tables.PUBLIC_GROUPS, KeyCodec.name(group));
+        }
+    }
+
+    /** Returns the group, or an empty record if no group has ever had this name. */
+    public static GroupRecord findOrEmpty(Rows rows, String group) {
+        GroupRecord record = Conversations.isDirect(group) ? null : rows.get(Tables.GROUPS, KeyCodec.name(group));
+        return record == null ? GroupRecord.getDefaultInstance() : record;
+    }
+
+    public boolean isManaged(String group) {
+        return !findOrEmpty(transaction, group).getManagedBy().isEmpty();
     }
 
     /** Returns the group, or null if no group has ever had this name. */
@@ -80,9 +132,13 @@ public final class Groups {
                 .setRole(role)
                 .setAfterInboxSequence(inboxes.of(peer).head())
                 .build();
+        if (isManaged(group)) {
+            member = managed.joined(group, peer, member);
+        } else {
+            transaction.put(Tables.MEMBERSHIPS, KeyCodec.names(peer, group), Empty.getDefaultInstance());
+            cache.changed(peer, 1);
+        }
         transaction.put(Tables.MEMBERS, KeyCodec.names(group, peer), member);
-        transaction.put(Tables.MEMBERSHIPS, KeyCodec.names(peer, group), Empty.getDefaultInstance());
-        cache.changed(peer, 1);
         cache.changed(group, peer, true);
         reportMember(group, peer);
         GroupRecord.Builder record = existing(group);
@@ -114,6 +170,7 @@ public final class Groups {
         }
         if (update.hasPrivate()) {
             record.setPrivate(update.getPrivate());
+            setPublic(group, !update.getPrivate());
         }
         if (update.hasAnnouncements()) {
             record.setAnnouncements(update.getAnnouncements());
@@ -150,9 +207,9 @@ public final class Groups {
         cache.drop(group);
     }
 
-    /** Returns true if this member is the group's only owner. */
+    /** Returns true if this member is the group's only owner. A managed group always has its issuer. */
     public boolean isLastOwner(String group, MemberRecord member) {
-        return owners(member) == 1 && existing(group).getOwnerCount() == 1;
+        return owners(member) == 1 && existing(group).getOwnerCount() == 1 && !isManaged(group);
     }
 
     private static boolean couldSend(MemberRecord member) {
@@ -166,8 +223,12 @@ public final class Groups {
     /** Ends a current membership. */
     public void leave(String group, String peer, MemberRecord member, long untilSequence) {
         transaction.delete(Tables.MEMBERS, KeyCodec.names(group, peer));
-        transaction.delete(Tables.MEMBERSHIPS, KeyCodec.names(peer, group));
-        cache.changed(peer, -1);
+        if (isManaged(group)) {
+            managed.left(group, peer, member);
+        } else {
+            transaction.delete(Tables.MEMBERSHIPS, KeyCodec.names(peer, group));
+            cache.changed(peer, -1);
+        }
         cache.changed(group, peer, false);
         reportMember(group, peer);
         Mutes.remove(transaction, peer, group);
@@ -212,6 +273,10 @@ public final class Groups {
                 KeyCodec.name(group),
                 NameRecord.newBuilder().setKind(NameKind.DELETED_GROUP).build());
         forgetReaders(group);
+        setPublic(group, false);
+        if (isManaged(group)) {
+            managed.deleted(existing(group).getManagedBy(), group);
+        }
         if (entry.reached(Formats.VERSION_0_5)) {
             forgetTitle(group);
         }
@@ -329,6 +394,11 @@ public final class Groups {
     /** Returns the current membership, or null. */
     public @Nullable MemberRecord member(String group, String peer) {
         return transaction.get(Tables.MEMBERS, KeyCodec.names(group, peer));
+    }
+
+    /** See {@link GroupVisibility#rights}. */
+    public @Nullable MemberRecord rights(String group, String peer) {
+        return GroupVisibility.rights(transaction, group, peer);
     }
 
     /** Returns true if the group has reached the member limit. A limit of 0 means unlimited. */

@@ -25,12 +25,17 @@ public final class MemberCache {
 
     void put(String group, List<String> peers) {
         drop(group);
-        if (names + peers.size() > NAMES_MAX) {
+        if (names + weight(peers) > NAMES_MAX) {
             members.clear();
             names = 0;
         }
         members.put(group, peers);
-        names += peers.size();
+        names += weight(peers);
+    }
+
+    /** Counts the group's own name, because a managed group can be empty. */
+    private static int weight(List<String> peers) {
+        return 1 + peers.size();
     }
 
     /** Returns the peer's number of memberships, or null if it is not cached. */
@@ -69,7 +74,7 @@ public final class MemberCache {
     void drop(String group) {
         List<String> dropped = members.remove(group);
         if (dropped != null) {
-            names -= dropped.size();
+            names -= weight(dropped);
         }
     }
 }

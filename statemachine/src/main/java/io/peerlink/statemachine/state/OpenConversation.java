@@ -113,6 +113,11 @@ public final class OpenConversation {
         changed = true;
     }
 
+    /** Declares that the conversation is a managed group, which is in its members' conversation lists. */
+    void listedByMembers() {
+        activity.listedByMembers();
+    }
+
     /** Declares that the messages are jobs, whose expiry the queue schedules. */
     public void holdsJobs() {
         holdsJobs = true;

@@ -27,8 +27,8 @@ public final class OutcomeSpans {
         if (result instanceof RequestResult.Done done) {
             return span.setAtMs(done.atMs()).setDone(done.subject());
         }
-        return span.setAtMs(clockMs)
-                .setRejection(((RequestResult.Refused) result).rejection().number());
+        RequestResult.Refused refused = (RequestResult.Refused) result;
+        return span.setAtMs(clockMs).setRejection(refused.rejection().number()).setRetryAfterMs(refused.retryAfterMs());
     }
 
     public static ScheduledSpan span(RequestResult.Scheduled scheduled) {
@@ -73,7 +73,8 @@ public final class OutcomeSpans {
         }
         return result instanceof RequestResult.Refused refused
                 && span.hasRejection()
-                && span.getRejection() == refused.rejection().number();
+                && span.getRejection() == refused.rejection().number()
+                && span.getRetryAfterMs() == refused.retryAfterMs();
     }
 
     /**
@@ -128,8 +129,11 @@ public final class OutcomeSpans {
             case SCHEDULED -> result(span.getScheduled());
             case DONE -> new RequestResult.Done(span.getDone(), span.getAtMs());
             case REJECTION ->
-                new RequestResult.Refused(Rejection.of(span.getRejection())
-                        .orElseThrow(() -> new IllegalStateException("unknown rejection " + span.getRejection())));
+                new RequestResult.Refused(
+                        Rejection.of(span.getRejection())
+                                .orElseThrow(
+                                        () -> new IllegalStateException("unknown rejection " + span.getRejection())),
+                        span.getRetryAfterMs());
             case RESULT_NOT_SET -> throw new IllegalStateException("outcome span without result");
         };
     }

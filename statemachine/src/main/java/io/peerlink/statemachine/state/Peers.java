@@ -13,6 +13,7 @@ import io.peerlink.statemachine.store.Rows;
 import io.peerlink.statemachine.store.Transaction;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -39,6 +40,20 @@ public final class Peers {
     /** Returns the peer, or null if the name is not registered. */
     public @Nullable PeerRecord find(String name) {
         return transaction.get(Tables.PEERS, KeyCodec.name(name));
+    }
+
+    /** Returns the peer, or an empty record if the name is not registered. */
+    public static PeerRecord findOrEmpty(Rows rows, String name) {
+        return Objects.requireNonNullElse(rows.get(Tables.PEERS, KeyCodec.name(name)), PeerRecord.getDefaultInstance());
+    }
+
+    public static boolean isBackEndOf(PeerRecord peer, String issuer) {
+        return !issuer.isEmpty() && peer.getBackEndOf().equals(issuer);
+    }
+
+    /** Returns the issuer whose rules apply to the peer; empty for none. A back end that logs in with its own issuer's JWTs is exempt. */
+    static String governingIssuer(PeerRecord peer) {
+        return isBackEndOf(peer, peer.getIssuer()) ? "" : peer.getIssuer();
     }
 
     /** Like {@link #find}, but also null for an erased peer. */
@@ -129,14 +144,23 @@ public final class Peers {
      */
     public ByteString assign(String name, String issuer, ByteString subject) {
         ByteString unlock = existing(name).getUnlock();
-        store(name, changed(name, ByteString.EMPTY).setIssuer(issuer).clearBackEndOf());
+        // A suspension is the decision of one issuer.
+        boolean suspended =
+                existing(name).getSuspended() && existing(name).getIssuer().equals(issuer);
+        store(
+                name,
+                changed(name, ByteString.EMPTY)
+                        .setIssuer(issuer)
+                        .clearBackEndOf()
+                        .setSuspended(suspended));
         bind(name, subject);
         return unlock;
     }
 
     /** Replaces a peer's key, and returns the number of key changes so far. An issuer that owned the name loses it. */
     public int setKey(String name, ByteString publicKey) {
-        PeerRecord.Builder record = changed(name, publicKey).clearIssuer().clearSubject();
+        PeerRecord.Builder record =
+                changed(name, publicKey).clearIssuer().clearSubject().clearSuspended();
         store(name, record);
         return record.getKeyChanges();
     }
@@ -181,6 +205,17 @@ public final class Peers {
         }
     }
 
+    public void setSuspended(String name, boolean suspended) {
+        store(name, existing(name).setSuspended(suspended));
+        tokens.issuerAccessChanged();
+        webhooks.ownerChanged(name);
+    }
+
+    /** Makes the later sends of this entry check their permissions again, after a grant or a change of a peer's issuer. */
+    public void reachChanged() {
+        blockChanges++;
+    }
+
     public void markDerived(String name) {
         store(name, existing(name).setDerived(true));
     }
@@ -215,7 +250,7 @@ public final class Peers {
         return to == null || !to.getBackEndOf().equals(from.getIssuer());
     }
 
-    /** Returns a counter that increases with every block list change in this entry. */
+    /** Returns a counter that increases with every block list change in this entry, and with {@link #reachChanged}. */
     public long blockChanges() {
         return blockChanges;
     }

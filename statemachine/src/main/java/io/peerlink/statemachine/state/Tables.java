@@ -132,6 +132,11 @@ public final class Tables {
     public static final Table<FinalStateRecord> FINAL_STATES =
             new Table<>(ColumnFamily.FINAL_STATES, FinalStateRecord.parser());
 
+    public static final Table<Empty> MANAGED_GROUPS = new Table<>(ColumnFamily.MANAGED_GROUPS, Empty.parser());
+    public static final Table<Empty> MANAGED_MEMBERSHIPS =
+            new Table<>(ColumnFamily.MANAGED_MEMBERSHIPS, Empty.parser());
+    public static final Table<Empty> PUBLIC_GROUPS = new Table<>(ColumnFamily.PUBLIC_GROUPS, Empty.parser());
+
     private static final byte[] APPLIED_KEY = KeyCodec.name("applied");
 
     private Tables() {}

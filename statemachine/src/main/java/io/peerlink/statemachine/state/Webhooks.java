@@ -52,6 +52,13 @@ public final class Webhooks {
         }
     }
 
+    /** Reports the peer's webhook as changed, if it has one. */
+    void ownerChanged(String peer) {
+        if (find(peer) != null) {
+            changed.add(peer);
+        }
+    }
+
     /** Reports every webhook as changed. The limit on webhooks bounds the work. */
     void allChanged() {
         transaction.scan(Tables.WEBHOOKS, KeyCodec.prefix(""), KeyCodec.endOfNames(), row -> {

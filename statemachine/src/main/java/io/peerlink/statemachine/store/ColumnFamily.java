@@ -24,7 +24,7 @@ public enum ColumnFamily {
     MEMBERS(7),
     // group |0| peer |0| after sequence -> TenureRecord: ended memberships
     TENURES(8),
-    // peer |0| group -> empty: the reverse index of MEMBERS
+    // peer |0| group -> empty: the reverse index of MEMBERS, without managed groups
     MEMBERSHIPS(9),
     // conversation -> ConversationRecord
     CONVERSATIONS(10),
@@ -67,7 +67,7 @@ public enum ColumnFamily {
     LEASES(28),
     // peer |0| conversation |0| sequence, replier -> ReplyRecord: replies to the peer's message
     REPLIES(29),
-    // peer |0| Long.MAX_VALUE - position, conversation -> empty: direct conversations, newest bucket first
+    // peer |0| Long.MAX_VALUE - position, conversation -> empty: direct conversations and managed groups
     CONVERSATION_LISTS(30),
     // peer |0| sender -> ShareRecord
     INBOX_SHARES(31),
@@ -130,7 +130,13 @@ public enum ColumnFamily {
     // recipient |0| conversation |0| sequence -> EditChargeRecord: pending direct messages that edits have enlarged
     EDIT_CHARGES(60),
     // conversation |0| sequence -> FinalStateRecord: trimmed messages whose idempotency keys have not expired
-    FINAL_STATES(61);
+    FINAL_STATES(61),
+    // issuer |0| group -> empty
+    MANAGED_GROUPS(62),
+    // peer |0| group -> empty: like MEMBERSHIPS, for managed groups
+    MANAGED_MEMBERSHIPS(63),
+    // group -> empty: the groups that are not private
+    PUBLIC_GROUPS(64);
 
     private static final int LAST_OF_BASELINE = 22;
 

@@ -11,6 +11,7 @@ import io.peerlink.statemachine.StateView.InviteView;
 import io.peerlink.statemachine.StateView.MemberView;
 import io.peerlink.statemachine.state.Groups;
 import io.peerlink.statemachine.state.Invites;
+import io.peerlink.statemachine.state.Isolation;
 import io.peerlink.statemachine.state.Tables;
 import io.peerlink.statemachine.store.KeyCodec;
 import io.peerlink.statemachine.store.Rows;
@@ -35,7 +36,7 @@ final class AccessReader {
         return List.copyOf(names);
     }
 
-    /** Returns the peer's groups or its queues, sorted by name. */
+    /** Returns the peer's groups or its queues, sorted by name, without managed groups. */
     static List<String> memberships(Rows rows, String peer, NameKind kind, String after, int max) {
         List<String> names = new ArrayList<>();
         byte[] prefix = KeyCodec.prefix(peer);
@@ -55,13 +56,15 @@ final class AccessReader {
     }
 
     /** Returns the peer's invitations, omitting those to deleted groups. */
-    static List<InvitationView> invitations(Rows rows, String peer, String afterGroup, int max) {
+    static List<InvitationView> invitations(Rows rows, String peer, Isolation isolation, String afterGroup, int max) {
         List<InvitationView> invitations = new ArrayList<>();
         byte[] prefix = KeyCodec.prefix(peer);
         rows.scan(Tables.INVITATIONS, from(peer, afterGroup), KeyCodec.endOf(prefix), row -> {
             String group = KeyCodec.nameAt(row.key(), prefix.length);
             var name = rows.get(Tables.NAMES, KeyCodec.name(group));
-            if (hasMembers(name) && row.value().getGeneration() == Groups.generation(rows, group)) {
+            if (hasMembers(name)
+                    && row.value().getGeneration() == Groups.generation(rows, group)
+                    && isolation.permitsJoin(group, peer)) {
                 invitations.add(new InvitationView(
                         group, row.value().getBy(), row.value().getAtMs()));
             }

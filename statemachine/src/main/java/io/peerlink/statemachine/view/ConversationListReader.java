@@ -26,10 +26,11 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Reads one page of a peer's conversation list. It sorts the {@linkplain ConversationLists buckets} of direct conversations that the page
- * touches. Groups are sorted on each call, which takes four reads for each of the peer's groups. An instance serves one call.
+ * Reads one page of a peer's conversation list. It sorts the {@linkplain ConversationLists buckets} of direct conversations and managed groups
+ * that the page touches. Other groups are sorted on each call, which takes four reads for each of them. An instance serves one call.
  */
 final class ConversationListReader {
     /** The page ends after it has read this many bytes of messages to count the unread ones. */
@@ -55,21 +56,16 @@ final class ConversationListReader {
     }
 
     /**
-     * @param position of a direct conversation in the stored list
-     * @param afterSequence the peer received only later messages
-     * @param visibleAfter the peer can read only later messages
+     * @param position in the stored list
+     * @param member null for a direct conversation
      */
     private record Entry(
             String id,
             long activeAtMs,
             long position,
-            long afterSequence,
-            long visibleAfter,
-            ConversationRecord record) {
-        long activeIndex() {
-            return record.getActiveIndex();
-        }
-    }
+            @Nullable MemberRecord member,
+            long activeIndex,
+            ConversationRecord record) {}
 
     ConversationPage read(ListPosition after, int conversationsMax) {
         Deque<Entry> direct = direct(after, conversationsMax + 1);
@@ -102,17 +98,15 @@ final class ConversationListReader {
         return new ConversationPage(page, Optional.empty());
     }
 
-    /** Returns the next direct conversations in order: all of them, or at least {@code wanted}. */
+    /** Returns the next conversations of the stored list in order: all of them, or at least {@code wanted}. */
     private Deque<Entry> direct(ListPosition after, int wanted) {
         Entry last = new Entry(
                 after.directId(),
                 0,
                 after.direct(),
-                0,
-                0,
-                ConversationRecord.newBuilder()
-                        .setActiveIndex(after.directIndex())
-                        .build());
+                null,
+                after.directIndex(),
+                ConversationRecord.getDefaultInstance());
         List<Entry> entries = new ArrayList<>();
         byte[] prefix = KeyCodec.prefix(peer);
         // Rows without an index are stored in order, so their bucket need not be read whole.
@@ -126,8 +120,7 @@ final class ConversationListReader {
                 }
             }
             String id = KeyCodec.nameAt(row.key(), prefix.length + Long.BYTES);
-            ConversationRecord record = record(id);
-            Entry entry = new Entry(id, record.getActiveAtMs(), position, 0, 0, record);
+            Entry entry = Conversations.isDirect(id) ? direct(id, position) : group(id);
             if (DIRECT_ORDER.compare(entry, last) > 0) {
                 entries.add(entry);
             }
@@ -137,8 +130,13 @@ final class ConversationListReader {
         return new ArrayDeque<>(entries);
     }
 
+    private Entry direct(String id, long position) {
+        ConversationRecord record = record(id);
+        return new Entry(id, record.getActiveAtMs(), position, null, record.getActiveIndex(), record);
+    }
+
     private Deque<Entry> groups(ListPosition after) {
-        Entry last = new Entry(after.group(), after.groupAtMs(), 0, 0, 0, ConversationRecord.getDefaultInstance());
+        Entry last = new Entry(after.group(), after.groupAtMs(), 0, null, 0, ConversationRecord.getDefaultInstance());
         return AccessReader.memberships(rows, peer, NameKind.GROUP, "", Integer.MAX_VALUE).stream()
                 .map(this::group)
                 .filter(entry -> NEWEST_FIRST.compare(entry, last) > 0)
@@ -152,9 +150,9 @@ final class ConversationListReader {
         return new Entry(
                 name,
                 Math.max(member.getSinceMs(), record.getActiveAtMs()),
-                0,
-                member.getAfterSequence(),
-                GroupVisibility.visibleAfter(rows, name, member),
+                member.getListPosition(),
+                member,
+                Math.max(member.getSinceIndex(), record.getActiveIndex()),
                 record);
     }
 
@@ -164,9 +162,12 @@ final class ConversationListReader {
     }
 
     private Conversation summarize(Entry entry) {
+        MemberRecord member = entry.member();
+        long afterSequence = member == null ? 0 : member.getAfterSequence();
+        long visibleAfter = member == null ? 0 : GroupVisibility.visibleAfter(rows, entry.id(), member);
         Interval visible = new Interval(
                 Math.max(
-                        entry.visibleAfter() + 1,
+                        visibleAfter + 1,
                         Floors.of(rows, entry.id(), entry.record().getFirstSequence())),
                 entry.record().getLastSequence());
         Optional<StateView.MessagesView> last = visible.isEmpty()
@@ -175,7 +176,7 @@ final class ConversationListReader {
                         .map(found -> found.view(visible.last()));
         long readUpTo = Marks.READ.watermark(rows, entry.id(), peer);
         UnreadCounter unread = new UnreadCounter(rows, messages, entry.id(), peer);
-        unread.count(entry.record(), visible.clip(Math.max(readUpTo, entry.afterSequence()) + 1, Interval.OPEN));
+        unread.count(entry.record(), visible.clip(Math.max(readUpTo, afterSequence) + 1, Interval.OPEN));
         countedBytes += unread.cost();
         return new Conversation(
                 entry.id(),

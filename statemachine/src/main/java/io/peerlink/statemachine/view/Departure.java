@@ -3,6 +3,7 @@ package io.peerlink.statemachine.view;
 import io.peerlink.state.v1.TenureRecord;
 import io.peerlink.statemachine.Conversations;
 import io.peerlink.statemachine.StateView.MessagesView;
+import io.peerlink.statemachine.state.GroupVisibility;
 import io.peerlink.statemachine.state.Tables;
 import io.peerlink.statemachine.store.KeyCodec;
 import io.peerlink.statemachine.store.Row;
@@ -25,8 +26,7 @@ final class Departure {
 
     /** Nothing is hidden in a direct conversation, or from a current member. */
     static Departure of(Rows rows, String conversation, String viewer) {
-        if (Conversations.isDirect(conversation)
-                || rows.get(Tables.MEMBERS, KeyCodec.names(conversation, viewer)) != null) {
+        if (Conversations.isDirect(conversation) || GroupVisibility.rights(rows, conversation, viewer) != null) {
             return new Departure(viewer, NEVER);
         }
         byte[] prefix = KeyCodec.prefix(conversation, viewer);

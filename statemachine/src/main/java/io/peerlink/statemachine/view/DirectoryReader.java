@@ -5,6 +5,7 @@ import io.peerlink.state.v1.ProfileRecord;
 import io.peerlink.statemachine.ChatView.Profile;
 import io.peerlink.statemachine.ChatView.ProfilePage;
 import io.peerlink.statemachine.state.Directory;
+import io.peerlink.statemachine.state.Isolation;
 import io.peerlink.statemachine.state.Tables;
 import io.peerlink.statemachine.store.KeyCodec;
 import io.peerlink.statemachine.store.Rows;
@@ -16,22 +17,22 @@ import java.util.Optional;
 
 /** Reads one page of a directory search. An instance serves one call. */
 final class DirectoryReader {
-    private static final int SCANNED_MAX = 5_000;
+
     private static final long BYTES_MAX = 1024 * 1024;
 
     private final Rows rows;
     private final String viewer;
+    private final Isolation isolation;
     private final String prefix;
     private final String tag;
     private final List<Profile> found = new ArrayList<>();
-    private byte[] lastKey = {};
-    private int scanned;
+    private final FilteredScan scan = new FilteredScan();
     private long bytes;
-    private boolean more;
 
-    DirectoryReader(Rows rows, String viewer, String prefix, String tag) {
+    DirectoryReader(Rows rows, String viewer, Isolation isolation, String prefix, String tag) {
         this.rows = rows;
         this.viewer = viewer;
+        this.isolation = isolation;
         this.prefix = prefix;
         this.tag = tag;
     }
@@ -50,22 +51,21 @@ final class DirectoryReader {
                     KeyCodec.endOf(start),
                     row -> visit(row.key(), KeyCodec.offsetAfterName(row.key(), 0), profilesMax));
         }
-        return new ProfilePage(List.copyOf(found), more ? ByteString.copyFrom(lastKey) : ByteString.EMPTY);
+        return new ProfilePage(List.copyOf(found), ByteString.copyFrom(scan.cursor()));
     }
 
     private boolean visit(byte[] key, int peerAt, int profilesMax) {
         String peer = KeyCodec.nameAt(key, peerAt);
         ProfileRecord record = Objects.requireNonNull(rows.get(Tables.PROFILES, KeyCodec.name(peer)));
-        boolean matches = matches(key, record) && rows.get(Tables.BLOCKS, KeyCodec.names(peer, viewer)) == null;
-        more = ++scanned > SCANNED_MAX || (matches && (found.size() == profilesMax || bytes >= BYTES_MAX));
-        if (!more) {
-            lastKey = key;
-            if (matches) {
-                found.add(profile(peer, record, true));
-                bytes += record.getSerializedSize();
-            }
+        boolean matches = matches(key, record)
+                && rows.get(Tables.BLOCKS, KeyCodec.names(peer, viewer)) == null
+                && !isolation.separates(peer, viewer);
+        boolean goesOn = scan.visit(key, matches, found.size() == profilesMax || bytes >= BYTES_MAX);
+        if (goesOn && matches) {
+            found.add(profile(peer, record, true));
+            bytes += record.getSerializedSize();
         }
-        return !more;
+        return goesOn;
     }
 
     /** Several terms of one profile can match. It is listed only at the first of them. */

@@ -2,7 +2,6 @@ package io.peerlink.statemachine.view;
 
 import com.google.protobuf.ByteString;
 import io.peerlink.statemachine.OutboxView;
-import io.peerlink.statemachine.state.Entitlements;
 import io.peerlink.statemachine.state.FailureReasons;
 import io.peerlink.statemachine.state.GroupVisibility;
 import io.peerlink.statemachine.state.JobRange;
@@ -16,7 +15,7 @@ final class FailureReasonReader {
     private FailureReasonReader() {}
 
     static OutboxView.ReasonPage read(Rows rows, String peer, String conversation, ByteString after, int reasonsMax) {
-        if (!Entitlements.isParticipant(rows, conversation, peer)) {
+        if (!GroupVisibility.knows(rows, conversation, peer)) {
             return new OutboxView.ReasonPage(List.of(), ByteString.EMPTY);
         }
         PageScan<OutboxView.Reason> page = new PageScan<>(rows, after, reasonsMax);

@@ -40,7 +40,7 @@ final class HistoryReader {
 
     Optional<HistoryPage> read(String viewer, long beforeSequence, int messagesMax) {
         var record = rows.get(Tables.CONVERSATIONS, KeyCodec.name(conversation));
-        if (!Entitlements.isParticipant(rows, conversation, viewer)
+        if (!GroupVisibility.knows(rows, conversation, viewer)
                 || (record == null && Conversations.isDirect(conversation))) {
             return Optional.empty();
         }

@@ -10,6 +10,7 @@ import io.peerlink.statemachine.state.Interval;
 import io.peerlink.statemachine.state.Marks;
 import io.peerlink.statemachine.state.Messages;
 import io.peerlink.statemachine.state.Mutes;
+import io.peerlink.statemachine.state.Peers;
 import io.peerlink.statemachine.state.StoredRun;
 import io.peerlink.statemachine.state.Tables;
 import io.peerlink.statemachine.store.KeyCodec;
@@ -155,8 +156,9 @@ final class NotificationPlanner {
                 .sum();
         pending.removeIf(other -> other.conversation().equals(first.conversation()));
         reported.put(first.conversation(), last.range().last());
-        if (Mutes.untilMs(rows, peer, first.conversation()) > nowMs) {
-            // The position is logged, so that the end of the mute causes no post for these messages.
+        if (Mutes.untilMs(rows, peer, first.conversation()) > nowMs
+                || Peers.findOrEmpty(rows, peer).getSuspended()) {
+            // The position is logged, so that the end of the mute or the suspension causes no post for these messages.
             return new WebhookView.NotifyStep.Report(Optional.empty(), position());
         }
         return new WebhookView.NotifyStep.Report(

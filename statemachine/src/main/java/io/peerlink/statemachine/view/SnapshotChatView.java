@@ -8,6 +8,7 @@ import io.peerlink.statemachine.ChatView.ListPosition;
 import io.peerlink.statemachine.ChatView.Profile;
 import io.peerlink.statemachine.ChatView.ProfilePage;
 import io.peerlink.statemachine.state.Directory;
+import io.peerlink.statemachine.state.Isolation;
 import io.peerlink.statemachine.state.Peers;
 import io.peerlink.statemachine.state.Replies;
 import io.peerlink.statemachine.state.ScheduledTask;
@@ -17,6 +18,7 @@ import io.peerlink.statemachine.store.ReadSnapshot;
 import io.peerlink.statemachine.store.RocksStore;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** Reads conversation lists, replies and the directory. Each call uses its own snapshot. Thread-safe. */
 final class SnapshotChatView implements ChatView {
@@ -56,9 +58,11 @@ final class SnapshotChatView implements ChatView {
     }
 
     @Override
-    public ProfilePage search(String viewer, String prefix, String tag, ByteString after, int profilesMax) {
+    public ProfilePage search(
+            String viewer, Set<String> isolated, String prefix, String tag, ByteString after, int profilesMax) {
         try (ReadSnapshot rows = store.snapshot()) {
-            return new DirectoryReader(rows, viewer, prefix, tag).read(after, profilesMax);
+            return new DirectoryReader(rows, viewer, new Isolation(rows, isolated), prefix, tag)
+                    .read(after, profilesMax);
         }
     }
 

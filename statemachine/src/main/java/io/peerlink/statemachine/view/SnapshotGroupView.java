@@ -1,26 +1,31 @@
 package io.peerlink.statemachine.view;
 
+import io.peerlink.state.v1.AppliedRecord;
 import io.peerlink.state.v1.GroupRecord;
 import io.peerlink.state.v1.MemberRecord;
 import io.peerlink.state.v1.NameKind;
 import io.peerlink.state.v1.NameRecord;
+import io.peerlink.statemachine.Formats;
 import io.peerlink.statemachine.GroupView;
 import io.peerlink.statemachine.StateView;
 import io.peerlink.statemachine.state.FormerMembers;
 import io.peerlink.statemachine.state.GroupVisibility;
+import io.peerlink.statemachine.state.Groups;
+import io.peerlink.statemachine.state.ScheduledTask;
 import io.peerlink.statemachine.state.Tables;
 import io.peerlink.statemachine.store.KeyCodec;
 import io.peerlink.statemachine.store.ReadSnapshot;
 import io.peerlink.statemachine.store.RocksStore;
 import io.peerlink.statemachine.store.Rows;
+import io.peerlink.statemachine.store.Table;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 
 /** Reads the settings of groups. Each call uses its own snapshot. Thread-safe. */
 final class SnapshotGroupView implements GroupView {
-    private static final int SCANNED_MAX = 5_000;
 
     private final RocksStore store;
 
@@ -38,26 +43,51 @@ final class SnapshotGroupView implements GroupView {
     }
 
     @Override
-    public GroupPage publicGroups(String viewer, String afterGroup, int groupsMax) {
+    public GroupPage publicGroups(String viewer, Set<String> isolated, String afterGroup, int groupsMax) {
         List<Group> groups = new ArrayList<>();
-        String[] last = {""};
-        int[] scanned = {0};
-        boolean[] more = {false};
+        FilteredScan scan = new FilteredScan();
         try (ReadSnapshot rows = store.snapshot()) {
-            rows.scan(Tables.GROUPS, KeyCodec.after(KeyCodec.name(afterGroup)), KeyCodec.endOfNames(), row -> {
-                // A page ends only at a public group while it can, because the cursor reveals a name.
-                boolean isListed = !row.value().getPrivate() && isGroup(rows, KeyCodec.nameAt(row.key(), 0));
-                more[0] = (isListed && groups.size() == groupsMax) || scanned[0]++ == SCANNED_MAX;
-                if (!more[0] && (isListed || groups.size() < groupsMax)) {
-                    last[0] = KeyCodec.nameAt(row.key(), 0);
-                    if (isListed) {
-                        groups.add(view(rows, viewer, last[0], row.value()));
-                    }
-                }
-                return !more[0];
+            rows.scan(publicCandidates(rows), KeyCodec.after(KeyCodec.name(afterGroup)), KeyCodec.endOfNames(), row -> {
+                String name = KeyCodec.nameAt(row.key(), 0);
+                GroupRecord record = Groups.findOrEmpty(rows, name);
+                boolean listed = !record.getPrivate()
+                        && isGroup(rows, name)
+                        && !SnapshotIsolationView.hidesGroup(rows, isolated, name, viewer);
+                return scan.visit(row.key(), listed, groups.size() == groupsMax)
+                        && (!listed || groups.add(view(rows, viewer, name, record)));
             });
         }
-        return new GroupPage(groups, more[0] ? last[0] : "");
+        return new GroupPage(groups, KeyCodec.nameAt(scan.cursor(), 0));
+    }
+
+    /** Returns the index of public groups once the migration to log format 16 has completed it, and all groups until then. */
+    private static Table<?> publicCandidates(Rows rows) {
+        AppliedRecord applied = rows.get(Tables.APPLIED, Tables.appliedKey());
+        return applied != null
+                        && applied.getClusterFormat() >= Formats.VERSION_0_5
+                        && !ScheduledTask.exists(rows, ScheduledTask.Type.TEXT_MIGRATION)
+                ? Tables.PUBLIC_GROUPS
+                : Tables.GROUPS;
+    }
+
+    @Override
+    public List<Group> managedGroups(
+            String viewer, String issuer, String afterIssuer, String afterGroup, int groupsMax) {
+        byte[] from = KeyCodec.after(KeyCodec.names(issuer.isEmpty() ? afterIssuer : issuer, afterGroup));
+        byte[] end = issuer.isEmpty() ? KeyCodec.endOfNames() : KeyCodec.endOf(KeyCodec.prefix(issuer));
+        try (ReadSnapshot rows = store.snapshot()) {
+            return rows.page(Tables.MANAGED_GROUPS, from, end, groupsMax).stream()
+                    .map(row -> KeyCodec.nameAt(row.key(), KeyCodec.offsetAfterName(row.key(), 0)))
+                    .map(name -> view(rows, viewer, name, Groups.findOrEmpty(rows, name)))
+                    .toList();
+        }
+    }
+
+    @Override
+    public boolean manages(String group, String peer) {
+        try (ReadSnapshot rows = store.snapshot()) {
+            return GroupVisibility.manages(rows, group, peer);
+        }
     }
 
     @Override
@@ -98,7 +128,7 @@ final class SnapshotGroupView implements GroupView {
     }
 
     private static Group view(Rows rows, String viewer, String name, GroupRecord record) {
-        Optional<MemberRecord> member = Optional.ofNullable(rows.get(Tables.MEMBERS, KeyCodec.names(name, viewer)));
+        Optional<MemberRecord> member = Optional.ofNullable(GroupVisibility.rights(rows, name, viewer));
         return new Group(
                 name,
                 record.getPrivate(),
@@ -108,6 +138,7 @@ final class SnapshotGroupView implements GroupView {
                 member.map(own -> new StateView.MemberView(viewer, own.getSinceMs(), AccessReader.role(own.getRole()))),
                 member.map(own -> GroupVisibility.visibleAfter(rows, name, own)).orElse(0L),
                 record.getTitle(),
-                record.getRetentionMs());
+                record.getRetentionMs(),
+                record.getManagedBy());
     }
 }

@@ -5,6 +5,7 @@ import io.peerlink.state.v1.NameKind;
 import io.peerlink.statemachine.ChatView;
 import io.peerlink.statemachine.Formats;
 import io.peerlink.statemachine.GroupView;
+import io.peerlink.statemachine.IsolationView;
 import io.peerlink.statemachine.LogPosition;
 import io.peerlink.statemachine.OutboxView;
 import io.peerlink.statemachine.QueueView;
@@ -28,6 +29,7 @@ import io.peerlink.statemachine.StateView.TokenView;
 import io.peerlink.statemachine.TimelineView;
 import io.peerlink.statemachine.TrimView;
 import io.peerlink.statemachine.WebhookView;
+import io.peerlink.statemachine.state.Isolation;
 import io.peerlink.statemachine.state.LastProposals;
 import io.peerlink.statemachine.state.Peers;
 import io.peerlink.statemachine.state.RunningHash;
@@ -40,7 +42,9 @@ import io.peerlink.statemachine.store.Rows;
 import io.peerlink.statemachine.trim.TrimPlanner;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** Serves each query from its own snapshot, or from the recent changes. Thread-safe. */
 public final class SnapshotStateView implements StateView {
@@ -195,12 +199,19 @@ public final class SnapshotStateView implements StateView {
 
     @Override
     public List<String> groupsOf(String peer, String afterGroup, int groupsMax) {
-        return query(rows -> AccessReader.memberships(rows, peer, NameKind.GROUP, afterGroup, groupsMax));
+        return query(rows -> Stream.concat(
+                        AccessReader.memberships(rows, peer, NameKind.GROUP, afterGroup, groupsMax).stream(),
+                        AccessReader.secondNames(rows, Tables.MANAGED_MEMBERSHIPS, peer, afterGroup, groupsMax)
+                                .stream())
+                .sorted()
+                .limit(groupsMax)
+                .toList());
     }
 
     @Override
-    public List<InvitationView> invitationsOf(String peer, String afterGroup, int groupsMax) {
-        return query(rows -> AccessReader.invitations(rows, peer, afterGroup, groupsMax));
+    public List<InvitationView> invitationsOf(String peer, Set<String> isolated, String afterGroup, int groupsMax) {
+        return query(
+                rows -> AccessReader.invitations(rows, peer, new Isolation(rows, isolated), afterGroup, groupsMax));
     }
 
     @Override
@@ -247,7 +258,8 @@ public final class SnapshotStateView implements StateView {
     @Override
     public Optional<JwtOwner> jwtOwner(String peer) {
         return query(rows -> Optional.ofNullable(rows.get(Tables.PEERS, KeyCodec.name(peer)))
-                .map(record -> new JwtOwner(Peers.activeIssuer(record), record.getSubject())));
+                .map(record -> new JwtOwner(
+                        Peers.activeIssuer(record), record.getSubject(), record.getIssuer(), record.getSuspended())));
     }
 
     @Override
@@ -293,6 +305,11 @@ public final class SnapshotStateView implements StateView {
     @Override
     public GroupView groups() {
         return new SnapshotGroupView(store);
+    }
+
+    @Override
+    public IsolationView isolation(Set<String> isolated) {
+        return new SnapshotIsolationView(store, isolated);
     }
 
     @Override

@@ -8,7 +8,6 @@ import io.peerlink.statemachine.TimelineView.Message;
 import io.peerlink.statemachine.TimelineView.Page;
 import io.peerlink.statemachine.TimelineView.Revision;
 import io.peerlink.statemachine.TimelineView.Selection;
-import io.peerlink.statemachine.state.Entitlements;
 import io.peerlink.statemachine.state.GroupVisibility;
 import io.peerlink.statemachine.state.Interval;
 import io.peerlink.statemachine.state.Tables;
@@ -32,7 +31,7 @@ final class SnapshotTimelineView implements TimelineView {
     @Override
     public Optional<Page> history(String viewer, String conversation, Selection selection) {
         try (ReadSnapshot rows = store.snapshot()) {
-            if (!Entitlements.isParticipant(rows, conversation, viewer)) {
+            if (!GroupVisibility.knows(rows, conversation, viewer)) {
                 return Optional.empty();
             }
             MessageReader messages = new MessageReader(rows, runs);
@@ -66,7 +65,7 @@ final class SnapshotTimelineView implements TimelineView {
     @Override
     public boolean knows(String viewer, String conversation) {
         try (ReadSnapshot rows = store.snapshot()) {
-            return Entitlements.isParticipant(rows, conversation, viewer)
+            return GroupVisibility.knows(rows, conversation, viewer)
                     && (!Conversations.isDirect(conversation)
                             || rows.get(Tables.CONVERSATIONS, KeyCodec.name(conversation)) != null);
         }

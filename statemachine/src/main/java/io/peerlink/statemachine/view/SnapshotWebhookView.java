@@ -4,6 +4,7 @@ import io.peerlink.state.v1.PeerRecord;
 import io.peerlink.state.v1.WebhookRecord;
 import io.peerlink.statemachine.WebhookView;
 import io.peerlink.statemachine.state.Hold;
+import io.peerlink.statemachine.state.Peers;
 import io.peerlink.statemachine.state.Tables;
 import io.peerlink.statemachine.store.KeyCodec;
 import io.peerlink.statemachine.store.ReadSnapshot;
@@ -11,7 +12,6 @@ import io.peerlink.statemachine.store.RocksStore;
 import io.peerlink.statemachine.store.Rows;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 
 /** Reads webhooks. Each call uses its own snapshot. Thread-safe. */
@@ -54,7 +54,10 @@ final class SnapshotWebhookView implements WebhookView {
                 record.getSecret(),
                 record.getPreviousSecret(),
                 record.getPreviousUntilMs(),
-                record.getPaused() || Hold.isOn(rows),
+                record.getPaused()
+                        || Hold.isOn(rows)
+                        || (record.getNotifyAfterMs() == 0
+                                && Peers.findOrEmpty(rows, owner).getSuspended()),
                 record.getGeneration(),
                 record.getCreatedAtMs(),
                 record.getUntilRead());
@@ -72,8 +75,7 @@ final class SnapshotWebhookView implements WebhookView {
 
     private PeerRecord peer(String name) {
         try (ReadSnapshot rows = store.snapshot()) {
-            return Objects.requireNonNullElse(
-                    rows.get(Tables.PEERS, KeyCodec.name(name)), PeerRecord.getDefaultInstance());
+            return Peers.findOrEmpty(rows, name);
         }
     }
 

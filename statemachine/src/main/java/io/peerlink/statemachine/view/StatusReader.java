@@ -59,7 +59,8 @@ final class StatusReader {
         }
         if (viewer != null
                 && !viewer.equals(sender)
-                && !Entitlements.isRecipient(rows, conversation, sequence, sender, viewer)) {
+                && !Entitlements.isRecipient(rows, conversation, sequence, sender, viewer)
+                && !GroupVisibility.manages(rows, conversation, viewer)) {
             return Optional.empty();
         }
         long sentAtMs = found.run().sentAtMs();

@@ -141,6 +141,7 @@ final class Cluster {
                 0,
                 0,
                 0,
+                0,
                 100,
                 0,
                 0,

@@ -30,6 +30,7 @@ import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
@@ -84,7 +85,7 @@ final class VirtualRouter {
         Ticker ticker = new Ticker(own, config, process.thread("tick"));
         LeaderGate leadership = new LeaderGate(replica::otherLeaderAddress, scheduler::nanoTime);
         sessions = new SessionRegistry(config.routerId(), config.limits(), scheduler.random());
-        signals = new Signals(replica, process.pool("signals"), clock::millis);
+        signals = new Signals(replica, process.pool("signals"), clock::millis, Set.of());
         EdgeContext context = new EdgeContext(
                 config,
                 batcher,

@@ -36,7 +36,8 @@ final class OpenApiTest {
             assertThat(fields(operation)).as(route.operation()).containsExactlyInAnyOrderElementsOf(route.fields());
             assertThat(operation.get("security").toString().contains("operator"))
                     .as(route.operation())
-                    .isEqualTo(route.access() == Route.Access.OPERATOR);
+                    .isEqualTo(
+                            route.access() == Route.Access.OPERATOR || route.access() == Route.Access.PEER_OR_OPERATOR);
         });
     }
 

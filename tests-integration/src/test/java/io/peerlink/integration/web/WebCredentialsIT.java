@@ -44,7 +44,7 @@ final class WebCredentialsIT {
     private static final Identity OPERATOR = Identity.generate("olive");
     private static final TestIssuer ISSUER = new TestIssuer("app");
     private static final TestIssuer OTHER_ISSUER = new TestIssuer("other");
-    private static final List<String> SCOPES = List.of("send", "receive", "manage");
+    private static final List<String> SCOPES = List.of("send", "interact", "receive", "manage");
     /** Valid values for required fields and path parameters, so that only the credential can be at fault. */
     private static final Map<String, String> VALUES = Map.of(
             "n",
@@ -122,6 +122,9 @@ final class WebCredentialsIT {
         Map<String, JsonObject> operations = operations("peer");
         assertThat(operations).hasSizeGreaterThan(25);
         operations.forEach((operation, description) -> {
+            if (kind.equals("an operator token") && operations("operator").containsKey(operation)) {
+                return;
+            }
             WebResponse response = call(web.as(token), operation, description, "");
             assertThat(response.status())
                     .as("%s with %s: %s", operation, kind, response.body())
@@ -180,11 +183,21 @@ final class WebCredentialsIT {
                 operatorToken(Identity.generate("olive"), CLUSTER_ID, Duration.ofHours(1)),
                 operatorToken(OPERATOR, "another-cluster", Duration.ofHours(1)));
 
-        assertThat(operations("operator")).hasSizeGreaterThan(8);
+        Map<String, JsonObject> onlyForOperators = new LinkedHashMap<>(operations("operator"));
+        onlyForOperators.keySet().removeAll(operations("peer").keySet());
+        assertThat(onlyForOperators).hasSizeGreaterThan(8);
         for (String token : refused) {
-            operations("operator")
-                    .forEach((operation, description) ->
-                            call(web.as(token), operation, description, "").expect(401, "OPERATOR_NEEDED"));
+            int status = call(
+                            web.as(token),
+                            "GET /v1/issuers/{issuer}/groups",
+                            operations("peer").get("GET /v1/issuers/{issuer}/groups"),
+                            "")
+                    .status();
+            assertThat(status).isEqualTo(token.isEmpty() || token.startsWith("plo_") ? 401 : 403);
+        }
+        for (String token : refused) {
+            onlyForOperators.forEach((operation, description) ->
+                    call(web.as(token), operation, description, "").expect(401, "OPERATOR_NEEDED"));
         }
 
         WebClient operator = web.as(operatorToken(OPERATOR, CLUSTER_ID, Duration.ofHours(1)));

@@ -15,11 +15,12 @@ public enum Access {
     /** A peer's credential, whatever its scopes. */
     ANY_PEER,
     SEND(Scope.SEND),
+    INTERACT(Scope.INTERACT),
     RECEIVE(Scope.RECEIVE),
     MANAGE(Scope.MANAGE),
     SELF(Scope.SELF),
-    RECEIVE_OR_SEND(Scope.RECEIVE, Scope.SEND),
-    SEND_OR_MANAGE(Scope.SEND, Scope.MANAGE);
+    RECEIVE_OR_INTERACT(Scope.RECEIVE, Scope.INTERACT),
+    INTERACT_OR_MANAGE(Scope.INTERACT, Scope.MANAGE);
 
     @SuppressWarnings("ImmutableEnumChecker") // List.of returns an immutable list.
     private final List<Scope> anyOf;

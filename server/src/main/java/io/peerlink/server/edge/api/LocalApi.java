@@ -3,6 +3,7 @@ package io.peerlink.server.edge.api;
 import com.google.protobuf.Message;
 import io.peerlink.protocol.v1.BackupRequest;
 import io.peerlink.protocol.v1.ErrorCode;
+import io.peerlink.server.config.Issuer;
 import io.peerlink.server.config.ServerConfig;
 import io.peerlink.server.edge.admin.AdminContext;
 import io.peerlink.server.edge.admin.AdminHandler;
@@ -13,6 +14,8 @@ import io.peerlink.server.edge.admin.OperatorCall;
 import io.peerlink.server.edge.admin.OperatorGate;
 import io.peerlink.server.edge.application.BackEndHandler;
 import io.peerlink.server.edge.application.GroupHandler;
+import io.peerlink.server.edge.application.ManagedGroupHandler;
+import io.peerlink.server.edge.application.Manager;
 import io.peerlink.server.edge.auth.Principal;
 import io.peerlink.server.edge.chat.ChatChanges;
 import io.peerlink.server.edge.chat.ChatHandler;
@@ -53,6 +56,7 @@ import io.peerlink.statemachine.StateView;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 import java.util.function.Function;
@@ -71,6 +75,7 @@ public final class LocalApi implements ClientApi, BackupApi {
     private final ActiveWorkers workers;
     private final SessionDrain drain;
     private final OpenRequests requests;
+    private final Set<String> isolated;
     private final Map<String, Handler<Message, ? extends Message>> handlers = new HashMap<>();
     private final @Nullable AdminHandler admin;
 
@@ -110,6 +115,7 @@ public final class LocalApi implements ClientApi, BackupApi {
         this.reads = reads;
         this.workers = new ActiveWorkers(context.batcher()::clockMs);
         ServerConfig config = context.config();
+        this.isolated = Issuer.isolated(config.access().issuers());
         this.drain = new SessionDrain(context.sessions(), context.leadership(), context.placement(), config.drain());
         this.requests = new OpenRequests(context.leadership(), context.sessions());
         this.mapper = new FrameMapper(config, context.freeSpace()::refusesMessages, context.batcher()::clockMs);
@@ -149,7 +155,7 @@ public final class LocalApi implements ClientApi, BackupApi {
         bindQueueOperations(queues, queueChanges);
         bindOutboxOperations(outbox, erasures);
         bindChatOperations(
-                new ChatHandler(context.signals(), admission, mapper.chat().confinedIssuers()),
+                new ChatHandler(context.signals(), admission, mapper.chat().confinedIssuers(), isolated),
                 new ChatChanges(writes));
         if (cluster == null) {
             this.admin = null;
@@ -165,7 +171,10 @@ public final class LocalApi implements ClientApi, BackupApi {
             bindQueueInspection(admin, queueChanges, outbox);
             bindErasures(admin, erasures, cluster.purges()::waitingFor);
             bindApplications(
-                    admin, new GroupHandler(writes, reads, context.work()), new BackEndHandler(config, writes));
+                    admin,
+                    new GroupHandler(writes, reads, isolated, context.work()),
+                    new BackEndHandler(config, writes, reads));
+            bindManagedGroups(admin, new ManagedGroupHandler(config, writes, reads, context.work()), outbox);
             bindWebhooks(admin, new WebhookHandler(context, writes, reads, cluster.webhooks()));
         }
     }
@@ -184,9 +193,13 @@ public final class LocalApi implements ClientApi, BackupApi {
         query(Operations.GET_HISTORY, TimelineQueries::getHistory);
         query(Operations.LIST_GROUPS, PeerQueries::listGroups);
         query(Operations.LIST_MEMBERS, PeerQueries::listMembers);
-        query(Operations.LIST_INVITATIONS, PeerQueries::listInvitations);
+        query(
+                Operations.LIST_INVITATIONS,
+                (caller, view, request) -> PeerQueries.listInvitations(caller, view, isolated, request));
         query(Operations.LIST_BLOCKED, PeerQueries::listBlocked);
-        query(Operations.GET_PEER_KEYS, PeerQueries::getPeerKeys);
+        query(
+                Operations.GET_PEER_KEYS,
+                (caller, view, request) -> PeerQueries.getPeerKeys(caller, view, isolated, request));
         query(Operations.LIST_FORMER_GROUPS, ExportQueries::listFormerGroups);
         query(Operations.LIST_FAILURE_REASONS, ExportQueries::listFailureReasons);
         query(Operations.LIST_INSTANCE_LABELS, ExportQueries::listInstanceLabels);
@@ -318,7 +331,7 @@ public final class LocalApi implements ClientApi, BackupApi {
                 admin,
                 Operations.PURGE_ANY_JOBS,
                 (name, request) -> changes.purge(QueueAdministration.operator(name), request));
-        audited(admin, Operations.CANCEL_ANY_JOB, outbox::cancelAsOperator);
+        audited(admin, Operations.CANCEL_ANY_JOB, (name, job) -> outbox.withdrawAsOperator(name, job, false));
     }
 
     private void bindErasures(AdminHandler admin, ErasureHandler erasures, Supplier<List<String>> waitingFor) {
@@ -333,10 +346,32 @@ public final class LocalApi implements ClientApi, BackupApi {
         query(Operations.GET_GROUP, groups::getGroup);
         query(Operations.LIST_PUBLIC_GROUPS, groups::listPublicGroups);
         peer(Operations.UPDATE_GROUP, (caller, request, call) -> groups.update(caller, request));
-        peer(Operations.PUT_USER, (caller, request, call) -> backEnds.putUser(caller, request));
-        peer(Operations.ERASE_USER, (caller, request, call) -> backEnds.eraseUser(caller, request));
-        peer(Operations.ADD_MEMBERS, (caller, request, call) -> backEnds.addMembers(caller, request));
+        peer(Operations.PUT_USER, (caller, request, call) -> backEnds.putUser(Manager.of(caller), request));
+        peer(Operations.ERASE_USER, (caller, request, call) -> backEnds.eraseUser(Manager.of(caller), request));
+        audited(admin, Operations.PUT_ANY_USER, (name, request) -> backEnds.putUser(Manager.OPERATOR, request));
+        audited(admin, Operations.ERASE_ANY_USER, (name, request) -> backEnds.eraseUser(Manager.OPERATOR, request));
+        audited(admin, Operations.SUSPEND_PEER, (name, request) -> backEnds.suspendAsOperator(request));
         audited(admin, Operations.GRANT_BACK_END, (name, request) -> backEnds.grant(request));
+    }
+
+    private void bindManagedGroups(AdminHandler admin, ManagedGroupHandler groups, OutboxHandler outbox) {
+        peer(Operations.ADD_MEMBERS, (caller, request, call) -> groups.addMembers(caller, request));
+        peer(Operations.PUT_GROUP, (caller, request, call) -> groups.put(Manager.of(caller), request));
+        query(
+                Operations.LIST_MANAGED_GROUPS,
+                (caller, view, request) -> groups.list(Manager.of(caller), view, request));
+        audited(admin, Operations.PUT_ANY_GROUP, (name, request) -> groups.put(Manager.OPERATOR, request));
+        inspect(
+                Operations.LIST_ANY_MANAGED_GROUPS,
+                admin::onLeaderUnaudited,
+                (view, request) -> groups.list(Manager.OPERATOR, view, request));
+        inspect(Operations.LIST_ANY_MEMBERS, admin::onLeaderUnaudited, ManagedGroupHandler::membersForOperator);
+        audited(admin, Operations.UPDATE_ANY_GROUP, (name, request) -> groups.updateAsOperator(request));
+        audited(admin, Operations.CHANGE_ANY_GROUP, (name, request) -> groups.changeAsOperator(request));
+        audited(
+                admin,
+                Operations.RETRACT_ANY_MESSAGE,
+                (name, message) -> outbox.withdrawAsOperator(name, message, true));
     }
 
     private void bindWebhooks(AdminHandler admin, WebhookHandler webhooks) {
@@ -511,8 +546,9 @@ public final class LocalApi implements ClientApi, BackupApi {
 
     /** Throws {@code UPGRADE_PENDING} if the request has a field that the cluster format cannot carry yet. */
     public void requireFormatOfFields(Message request) {
-        if (RecentFields.areUsedBy(request)) {
-            UnaryAdmission.requireFormat(context.format(), Formats.VERSION_0_4);
+        int needed = RecentFields.formatOf(request);
+        if (needed > Formats.BASELINE) {
+            UnaryAdmission.requireFormat(context.format(), needed);
         }
     }
 

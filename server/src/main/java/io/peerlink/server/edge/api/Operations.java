@@ -26,6 +26,7 @@ import io.peerlink.protocol.v1.AwaitReplyRequest;
 import io.peerlink.protocol.v1.AwaitReplyResponse;
 import io.peerlink.protocol.v1.BackEndsGrpc;
 import io.peerlink.protocol.v1.CancelPeerScheduleRequest;
+import io.peerlink.protocol.v1.ChangeGroup;
 import io.peerlink.protocol.v1.ChangeMembersRequest;
 import io.peerlink.protocol.v1.ChangeMembersResponse;
 import io.peerlink.protocol.v1.ChatGrpc;
@@ -40,6 +41,7 @@ import io.peerlink.protocol.v1.CreateTokenRequest;
 import io.peerlink.protocol.v1.CreateTokenResponse;
 import io.peerlink.protocol.v1.DeadLetterChange;
 import io.peerlink.protocol.v1.DeadLetterSelection;
+import io.peerlink.protocol.v1.Done;
 import io.peerlink.protocol.v1.DrainSessionsRequest;
 import io.peerlink.protocol.v1.DrainSessionsResponse;
 import io.peerlink.protocol.v1.EditMessageRequest;
@@ -108,6 +110,8 @@ import io.peerlink.protocol.v1.ListInvitesRequest;
 import io.peerlink.protocol.v1.ListInvitesResponse;
 import io.peerlink.protocol.v1.ListJobsRequest;
 import io.peerlink.protocol.v1.ListJobsResponse;
+import io.peerlink.protocol.v1.ListManagedGroupsRequest;
+import io.peerlink.protocol.v1.ListManagedGroupsResponse;
 import io.peerlink.protocol.v1.ListMembersRequest;
 import io.peerlink.protocol.v1.ListMembersResponse;
 import io.peerlink.protocol.v1.ListOwnReactionsRequest;
@@ -134,6 +138,8 @@ import io.peerlink.protocol.v1.MessageSelection;
 import io.peerlink.protocol.v1.OutboxGrpc;
 import io.peerlink.protocol.v1.PurgeJobsRequest;
 import io.peerlink.protocol.v1.PurgeJobsResponse;
+import io.peerlink.protocol.v1.PutGroupRequest;
+import io.peerlink.protocol.v1.PutGroupResponse;
 import io.peerlink.protocol.v1.PutUserRequest;
 import io.peerlink.protocol.v1.QueriesGrpc;
 import io.peerlink.protocol.v1.QueueInfo;
@@ -168,6 +174,7 @@ import io.peerlink.protocol.v1.SettleJobsRequest;
 import io.peerlink.protocol.v1.SettleJobsResponse;
 import io.peerlink.protocol.v1.SubmitRequest;
 import io.peerlink.protocol.v1.SubmitResponse;
+import io.peerlink.protocol.v1.SuspendPeerRequest;
 import io.peerlink.protocol.v1.TransferLeadershipRequest;
 import io.peerlink.protocol.v1.TransferLeadershipResponse;
 import io.peerlink.protocol.v1.UpdateGroupRequest;
@@ -195,9 +202,9 @@ public final class Operations {
     public static final Operation<SubmitRequest, SubmitResponse> SUBMIT =
             change(RouterGrpc.getSubmitMethod(), Access.ANY_PEER, TOKENS_AND_HEADERS);
     public static final Operation<ReceiveRequest, ReceiveResponse> RECEIVE =
-            read(RouterGrpc.getReceiveMethod(), Access.RECEIVE_OR_SEND, BASELINE);
+            read(RouterGrpc.getReceiveMethod(), Access.RECEIVE_OR_INTERACT, BASELINE);
     public static final Operation<AcknowledgeRequest, AcknowledgeResponse> ACKNOWLEDGE =
-            change(RouterGrpc.getAcknowledgeMethod(), Access.RECEIVE_OR_SEND, TOKENS_AND_HEADERS);
+            change(RouterGrpc.getAcknowledgeMethod(), Access.RECEIVE_OR_INTERACT, TOKENS_AND_HEADERS);
     public static final Operation<RejectRequest, RejectResponse> REJECT =
             change(RouterGrpc.getRejectMethod(), Access.RECEIVE, QUEUES_AND_CHAT);
     public static final Operation<AwaitReplyRequest, AwaitReplyResponse> AWAIT_REPLY =
@@ -237,7 +244,7 @@ public final class Operations {
     public static final Operation<EditMessageRequest, EditMessageResponse> EDIT_MESSAGE =
             change(ChatGrpc.getEditMessageMethod(), Access.SEND, VERSION_0_4);
     public static final Operation<SetReactionRequest, SetReactionResponse> SET_REACTION =
-            change(ChatGrpc.getSetReactionMethod(), Access.SEND, VERSION_0_4);
+            change(ChatGrpc.getSetReactionMethod(), Access.INTERACT, VERSION_0_4);
     public static final Operation<ClearReactionRequest, ClearReactionResponse> CLEAR_REACTION =
             change(ChatGrpc.getClearReactionMethod(), Access.MANAGE, VERSION_0_5);
     public static final Operation<ListOwnReactionsRequest, ListOwnReactionsResponse> LIST_OWN_REACTIONS =
@@ -247,14 +254,14 @@ public final class Operations {
     public static final Operation<GetPresenceRequest, GetPresenceResponse> GET_PRESENCE =
             read(ChatGrpc.getGetPresenceMethod(), Access.ANY_PEER, BASELINE);
     public static final Operation<SendTypingRequest, SendTypingResponse> SEND_TYPING =
-            read(ChatGrpc.getSendTypingMethod(), Access.SEND, BASELINE);
+            read(ChatGrpc.getSendTypingMethod(), Access.INTERACT, BASELINE);
     public static final Operation<SearchPeersRequest, SearchPeersResponse> SEARCH_PEERS =
             read(ChatGrpc.getSearchPeersMethod(), Access.ANY_PEER, BASELINE);
     public static final Operation<GetProfileRequest, GetProfileResponse> GET_PROFILE =
             read(ChatGrpc.getGetProfileMethod(), Access.ANY_PEER, BASELINE);
 
     public static final Operation<GetStatusRequest, GetStatusResponse> GET_STATUS =
-            read(QueriesGrpc.getGetStatusMethod(), Access.RECEIVE_OR_SEND, BASELINE);
+            read(QueriesGrpc.getGetStatusMethod(), Access.RECEIVE_OR_INTERACT, BASELINE);
     public static final Operation<ListPendingRequest, ListPendingResponse> LIST_PENDING =
             read(QueriesGrpc.getListPendingMethod(), Access.RECEIVE, BASELINE);
     public static final Operation<GetHistoryRequest, GetHistoryResponse> GET_HISTORY =
@@ -373,19 +380,37 @@ public final class Operations {
             change(InspectionGrpc.getRemoveAnyWebhookMethod(), Access.OPERATOR, VERSION_0_4);
     public static final Operation<AppointOwnerRequest, AppointOwnerResponse> APPOINT_OWNER =
             change(InspectionGrpc.getAppointOwnerMethod(), Access.OPERATOR, VERSION_0_4);
+    public static final Operation<PutUserRequest, UserResponse> PUT_ANY_USER =
+            change(InspectionGrpc.getPutAnyUserMethod(), Access.OPERATOR, VERSION_0_5);
+    public static final Operation<EraseUserRequest, UserResponse> ERASE_ANY_USER =
+            change(InspectionGrpc.getEraseAnyUserMethod(), Access.OPERATOR, VERSION_0_5);
+    public static final Operation<SuspendPeerRequest, UserResponse> SUSPEND_PEER =
+            change(InspectionGrpc.getSuspendPeerMethod(), Access.OPERATOR, VERSION_0_5);
+    public static final Operation<PutGroupRequest, PutGroupResponse> PUT_ANY_GROUP =
+            change(InspectionGrpc.getPutAnyGroupMethod(), Access.OPERATOR, VERSION_0_5);
+    public static final Operation<ListManagedGroupsRequest, ListManagedGroupsResponse> LIST_ANY_MANAGED_GROUPS =
+            read(InspectionGrpc.getListAnyManagedGroupsMethod(), Access.OPERATOR, VERSION_0_5);
+    public static final Operation<ListMembersRequest, ListMembersResponse> LIST_ANY_MEMBERS =
+            read(InspectionGrpc.getListAnyMembersMethod(), Access.OPERATOR, VERSION_0_5);
+    public static final Operation<UpdateGroupRequest, GroupInfo> UPDATE_ANY_GROUP =
+            change(InspectionGrpc.getUpdateAnyGroupMethod(), Access.OPERATOR, VERSION_0_5);
+    public static final Operation<ChangeGroup, Done> CHANGE_ANY_GROUP =
+            change(InspectionGrpc.getChangeAnyGroupMethod(), Access.OPERATOR, VERSION_0_5);
+    public static final Operation<MessageSelection, GetStatusResponse> RETRACT_ANY_MESSAGE =
+            change(InspectionGrpc.getRetractAnyMessageMethod(), Access.OPERATOR, VERSION_0_5);
 
     public static final Operation<MessageSelection, GetStatusResponse> CANCEL_MESSAGE =
-            change(OutboxGrpc.getCancelMessageMethod(), Access.SEND_OR_MANAGE, APPLICATIONS);
+            change(OutboxGrpc.getCancelMessageMethod(), Access.INTERACT_OR_MANAGE, APPLICATIONS);
     public static final Operation<MessageSelection, GetStatusResponse> RETRACT_MESSAGE =
-            change(OutboxGrpc.getRetractMessageMethod(), Access.SEND_OR_MANAGE, APPLICATIONS);
+            change(OutboxGrpc.getRetractMessageMethod(), Access.INTERACT_OR_MANAGE, APPLICATIONS);
     public static final Operation<ListScheduledRequest, ListScheduledResponse> LIST_SCHEDULED =
-            read(OutboxGrpc.getListScheduledMethod(), Access.SEND, BASELINE);
+            read(OutboxGrpc.getListScheduledMethod(), Access.INTERACT, BASELINE);
     public static final Operation<ScheduleSelection, ScheduledMessage> GET_SCHEDULED =
-            read(OutboxGrpc.getGetScheduledMethod(), Access.SEND, BASELINE);
+            read(OutboxGrpc.getGetScheduledMethod(), Access.INTERACT, BASELINE);
     public static final Operation<ScheduleSelection, ScheduledMessage> CANCEL_SCHEDULED =
-            change(OutboxGrpc.getCancelScheduledMethod(), Access.SEND, APPLICATIONS);
+            change(OutboxGrpc.getCancelScheduledMethod(), Access.INTERACT, APPLICATIONS);
     public static final Operation<ListScheduledRequest, ListScheduledResponse> LIST_FAILED_SCHEDULES =
-            read(OutboxGrpc.getListFailedSchedulesMethod(), Access.SEND, BASELINE);
+            read(OutboxGrpc.getListFailedSchedulesMethod(), Access.INTERACT, BASELINE);
 
     public static final Operation<GetGroupRequest, GroupInfo> GET_GROUP =
             read(GroupsGrpc.getGetGroupMethod(), Access.ANY_PEER, BASELINE);
@@ -400,6 +425,11 @@ public final class Operations {
             change(BackEndsGrpc.getEraseUserMethod(), Access.MANAGE, APPLICATIONS);
     public static final Operation<AddMembersRequest, AddMembersResponse> ADD_MEMBERS =
             change(BackEndsGrpc.getAddMembersMethod(), Access.MANAGE, APPLICATIONS);
+
+    public static final Operation<PutGroupRequest, PutGroupResponse> PUT_GROUP =
+            change(BackEndsGrpc.getPutGroupMethod(), Access.MANAGE, VERSION_0_5);
+    public static final Operation<ListManagedGroupsRequest, ListManagedGroupsResponse> LIST_MANAGED_GROUPS =
+            read(BackEndsGrpc.getListManagedGroupsMethod(), Access.MANAGE, VERSION_0_5);
 
     public static final Operation<SetWebhookRequest, WebhookSecret> SET_WEBHOOK =
             change(WebhooksGrpc.getSetWebhookMethod(), Access.MANAGE, APPLICATIONS);

@@ -20,6 +20,7 @@ import io.peerlink.statemachine.GroupView;
 import io.peerlink.statemachine.Outcome;
 import io.peerlink.statemachine.Rejection;
 import io.peerlink.statemachine.StateView;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 
@@ -27,9 +28,11 @@ import java.util.concurrent.Executor;
 public final class GroupHandler {
     private final WritePath writes;
     private final LinearizableReads reads;
+    private final Set<String> isolated;
     private final Executor work;
 
-    public GroupHandler(WritePath writes, LinearizableReads reads, Executor work) {
+    public GroupHandler(WritePath writes, LinearizableReads reads, Set<String> isolated, Executor work) {
+        this.isolated = isolated;
         this.writes = writes;
         this.reads = reads;
         this.work = work;
@@ -40,15 +43,17 @@ public final class GroupHandler {
         if (group.isPrivate() && group.membership().isEmpty()) {
             throw new RouterException(ErrorMapper.error(Rejection.NOT_A_MEMBER));
         }
-        return info(group);
+        return info(writes, group);
     }
 
     public ListPublicGroupsResponse listPublicGroups(
             Principal caller, StateView view, ListPublicGroupsRequest request) {
         String after = request.getAfter().isEmpty() ? "" : Names.require(request.getAfter());
-        GroupView.GroupPage page = view.groups().publicGroups(caller.peer(), after, Pages.size(request.getPageSize()));
+        GroupView.GroupPage page =
+                view.groups().publicGroups(caller.peer(), isolated, after, Pages.size(request.getPageSize()));
         return ListPublicGroupsResponse.newBuilder()
-                .addAllGroups(page.groups().stream().map(this::info).toList())
+                .addAllGroups(
+                        page.groups().stream().map(group -> info(writes, group)).toList())
                 .setCursor(page.nextAfter())
                 .build();
     }
@@ -62,17 +67,18 @@ public final class GroupHandler {
                 .submit(writes.batcher(), peer, ApplicationMapper.updateGroup(caller, group, request))
                 .thenApply(executed -> writes.mapper().response(executed.result()))
                 .thenComposeAsync(done -> reads.awaitReadIndex(), work)
-                .thenApplyAsync(proven -> reads.read(view -> info(find(caller, view, group))), work);
+                .thenApplyAsync(proven -> reads.read(view -> info(writes, find(caller, view, group))), work);
     }
 
-    private static GroupView.Group find(Principal caller, StateView view, String name) {
+    private GroupView.Group find(Principal caller, StateView view, String name) {
         return view.groups()
                 .group(caller.peer(), name)
+                .filter(any -> !view.isolation(isolated).hidesGroup(name, caller.peer()))
                 .orElseThrow(() ->
                         new RouterException(ErrorCode.UNKNOWN_NAME, "no group has this name", "check the spelling"));
     }
 
-    private GroupInfo info(GroupView.Group group) {
+    static GroupInfo info(WritePath writes, GroupView.Group group) {
         GroupInfo.Builder info = GroupInfo.newBuilder()
                 .setGroup(group.name())
                 .setPrivate(group.isPrivate())
@@ -80,6 +86,7 @@ public final class GroupHandler {
                 .setAnnouncements(group.announcements())
                 .setMembers(group.members())
                 .setTitle(group.title())
+                .setManagedBy(group.managedBy())
                 .setRetentionMs(writes.mapper().chat().retention().ofGroup(group.retentionMs()))
                 .setVisibleAfter(group.visibleAfter());
         group.membership()

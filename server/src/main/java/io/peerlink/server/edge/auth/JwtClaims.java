@@ -30,8 +30,14 @@ final class JwtClaims {
         long expiresAtMs = expiresAtMs(nowMs);
         String claim = text(issuer.nameClaim())
                 .orElseThrow(() -> JwtException.invalid("the JWT has no claim " + issuer.nameClaim() + " with a name"));
-        boolean derived = !IssuerNames.isPlain(claim);
-        String name = derived ? derive(claim) : claim;
+        VerifiedJwt jwt = as(IssuerNames.isPlain(claim) ? claim : derive(claim), claim, issuers, expiresAtMs);
+        return issuer.nameInPlaceOf(claim)
+                .map(name -> as(name, claim, issuers, expiresAtMs).unlessNamed(jwt))
+                .orElse(jwt);
+    }
+
+    private VerifiedJwt as(String name, String claim, List<Issuer> issuers, long expiresAtMs) {
+        boolean derived = !name.equals(claim);
         // A user who can choose the name claim must not impersonate the owner of a derived name. Such a claim cannot
         // create the name, and
         // its subject always differs from the owner's.
@@ -43,7 +49,11 @@ final class JwtClaims {
         boolean reserved = derivedForm
                 ? !derived
                 : !Issuer.reserving(issuers, name).orElse(issuer).equals(issuer);
-        return new VerifiedJwt(Principal.ofJwt(name, issuer.name(), subject, scopes(), expiresAtMs), derived, reserved);
+        return new VerifiedJwt(
+                Principal.ofJwt(name, issuer.name(), subject, scopes(), expiresAtMs),
+                derived,
+                reserved,
+                Optional.empty());
     }
 
     @SuppressWarnings("JavaUtilDate") // Nimbus returns Dates
@@ -72,7 +82,7 @@ final class JwtClaims {
 
     private String derive(String claim) {
         String what = "the JWT's claim " + issuer.nameClaim();
-        if (!issuer.deriveNames()) {
+        if (issuer.deriveNames() == Issuer.DeriveNames.NEVER) {
             throw JwtException.invalid(what + " is not a peer name in lower case, and derive-names is false");
         }
         return IssuerNames.derive(issuer.name(), claim)
@@ -87,7 +97,7 @@ final class JwtClaims {
                 issuer.scopeClaim().equals("scope") ? List.of("scope", "scp") : List.of(issuer.scopeClaim());
         for (String name : names) {
             if (!name.isEmpty() && claims.getClaims().containsKey(name)) {
-                scopes &= scopesIn(name);
+                scopes = Scope.common(scopes, scopesIn(name));
                 if (scopes == 0) {
                     throw JwtException.invalid("the JWT's claim " + name + " has no scope that its issuer may grant");
                 }

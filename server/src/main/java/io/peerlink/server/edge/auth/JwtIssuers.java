@@ -3,6 +3,7 @@ package io.peerlink.server.edge.auth;
 import com.google.protobuf.ByteString;
 import io.peerlink.server.config.Issuer;
 import io.peerlink.server.raft.LinearizableReads;
+import io.peerlink.statemachine.StateView;
 import io.peerlink.statemachine.StateView.JwtOwner;
 import java.io.IOException;
 import java.util.List;
@@ -70,6 +71,38 @@ public final class JwtIssuers {
     /** See {@link io.peerlink.statemachine.StateView#jwtOwner}. Never call it on an event loop. */
     public Optional<JwtOwner> ownerOf(String peer) {
         return state.read(view -> view.jwtOwner(peer));
+    }
+
+    /** Returns the JWT under the name that its user has or will get. Never call it on an event loop. */
+    public CompletableFuture<VerifiedJwt> named(VerifiedJwt jwt, Executor work) {
+        VerifiedJwt plain = jwt.plain().orElse(null);
+        if (plain == null) {
+            return CompletableFuture.completedFuture(jwt);
+        }
+        return state.find(
+                        view -> owns(view, jwt.holder().issuer(), plain.holder().peer())
+                                ? Optional.of(plain)
+                                : view.jwtOwner(jwt.holder().peer()).map(known -> jwt),
+                        work)
+                .thenApply(known -> known.orElse(jwt));
+    }
+
+    /** Returns true if the name is the issuer's. A locked or erased name counts, so that its user cannot start again under a derived one. */
+    public static boolean owns(StateView view, String issuer, String name) {
+        return view.jwtOwner(name)
+                .filter(owner -> owner.registeredBy().equals(issuer))
+                .isPresent();
+    }
+
+    /** Returns true if the peer is suspended. A lagging replica does not refuse a restored user. Never call it on an event loop. */
+    public CompletableFuture<Boolean> isSuspended(String peer, Executor work) {
+        return state.find(
+                        view -> Optional.of(peer)
+                                .filter(any -> view.jwtOwner(peer)
+                                        .filter(JwtOwner::suspended)
+                                        .isEmpty()),
+                        work)
+                .thenApply(Optional::isEmpty);
     }
 
     /** Returns true if the JWT may act as its name. See {@link LinearizableReads#find} for the cost and the executor. */

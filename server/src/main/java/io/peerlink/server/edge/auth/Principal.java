@@ -42,7 +42,14 @@ public record Principal(
     }
 
     public boolean has(Scope scope) {
-        return scope.isIn(scopes) || (scope == Scope.SELF && Scope.MANAGE.isIn(scopes));
+        return scope.isIn(scopes)
+                || (scope == Scope.SELF && Scope.MANAGE.isIn(scopes))
+                || (scope == Scope.INTERACT && Scope.SEND.isIn(scopes));
+    }
+
+    /** Returns the text, or nothing if the application checks this user's texts. Reasons and labels would bypass that check. */
+    public String unchecked(String text) {
+        return has(Scope.INTERACT) && !has(Scope.SEND) ? "" : text;
     }
 
     public boolean hasExpired(long nowMs) {

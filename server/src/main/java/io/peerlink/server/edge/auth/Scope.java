@@ -10,7 +10,9 @@ public enum Scope {
     RECEIVE(2, TokenScope.SCOPE_RECEIVE),
     MANAGE(4, TokenScope.SCOPE_MANAGE),
     /** A part of {@link #MANAGE}. */
-    SELF(8, TokenScope.SCOPE_SELF);
+    SELF(8, TokenScope.SCOPE_SELF),
+    /** A part of {@link #SEND}. */
+    INTERACT(16, TokenScope.SCOPE_INTERACT);
 
     /** The bit set that permits everything. */
     public static final int ALL = 7;
@@ -29,6 +31,14 @@ public enum Scope {
 
     public boolean isIn(int scopes) {
         return (scopes & bit) != 0;
+    }
+
+    /** Returns what both bit sets permit. The result names {@link #INTERACT} only without {@link #SEND}. */
+    static int common(int scopes, int others) {
+        int both = scopes & others & ~INTERACT.bit;
+        boolean interacts =
+                (SEND.isIn(scopes) || INTERACT.isIn(scopes)) && (SEND.isIn(others) || INTERACT.isIn(others));
+        return interacts && !SEND.isIn(both) ? both | INTERACT.bit : both;
     }
 
     /** Returns the bit of a scope of the public protocol; 0 if it is unknown. */

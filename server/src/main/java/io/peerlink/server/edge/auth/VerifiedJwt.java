@@ -2,14 +2,20 @@ package io.peerlink.server.edge.auth;
 
 import com.google.protobuf.ByteString;
 import io.peerlink.statemachine.StateView.JwtOwner;
+import java.util.Optional;
 
 /**
  * A JWT whose signature and claims are valid. Its name may still belong to someone else.
  *
  * @param derived whether the holder's name was derived from the name claim
  * @param reserved whether the configuration forbids this JWT to create its name
+ * @param plain with {@code derive-names = always}: the same JWT for a user that already has the plain name
  */
-public record VerifiedJwt(Principal holder, boolean derived, boolean reserved) {
+public record VerifiedJwt(Principal holder, boolean derived, boolean reserved, Optional<VerifiedJwt> plain) {
+    VerifiedJwt unlessNamed(VerifiedJwt other) {
+        return new VerifiedJwt(holder, derived, reserved, Optional.of(other));
+    }
+
     public ByteString subject() {
         return holder.subject();
     }

@@ -32,6 +32,7 @@ import io.peerlink.statemachine.Rejection;
 import io.peerlink.statemachine.StateView;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -44,8 +45,10 @@ public final class ChatHandler {
     private final Signals signals;
     private final UnaryAdmission admission;
     private final List<String> confinedIssuers;
+    private final Set<String> isolated;
 
-    public ChatHandler(Signals signals, UnaryAdmission admission, List<String> confinedIssuers) {
+    public ChatHandler(Signals signals, UnaryAdmission admission, List<String> confinedIssuers, Set<String> isolated) {
+        this.isolated = isolated;
         this.confinedIssuers = confinedIssuers;
         this.signals = signals;
         this.admission = admission;
@@ -63,15 +66,17 @@ public final class ChatHandler {
         ListConversationsResponse.Builder response = ListConversationsResponse.newBuilder();
         page.next().ifPresent(next -> response.setCursor(cursor(next)));
         for (ChatView.Conversation conversation : page.conversations()) {
+            Optional<String> other = Conversations.otherSide(conversation.id(), peer);
+            boolean hidden = other.isPresent() && view.isolation(isolated).hidesPeer(other.get(), peer);
             ConversationSummary.Builder summary = response.addConversationsBuilder()
                     .setConversation(conversation.id())
-                    .setName(Conversations.otherSide(conversation.id(), peer).orElse(conversation.id()))
+                    .setName(other.orElse(conversation.id()))
                     .setGroup(!Conversations.isDirect(conversation.id()))
                     .setActiveAtMs(conversation.activeAtMs())
                     .setReadUpToSequence(conversation.readUpTo())
                     .setUnread(conversation.unread())
                     .setUnreadIsMinimum(conversation.unreadIsMinimum())
-                    .setDisplayName(conversation.details().displayName())
+                    .setDisplayName(hidden ? "" : conversation.details().displayName())
                     .setRevision(TimelineQueries.text(conversation.details().revision()));
             long mutedUntilMs = conversation.details().mutedUntilMs();
             if (mutedUntilMs > view.clockMs()) {
@@ -138,9 +143,12 @@ public final class ChatHandler {
     private List<String> participants(StateView view, String peer, String conversation) {
         Optional<String> other = Conversations.otherSide(conversation, peer);
         if (other.isPresent()) {
-            return view.chat().isConfined(confinedIssuers, peer, other.get()) ? List.of() : List.of(other.get());
+            return view.chat().isConfined(confinedIssuers, peer, other.get())
+                            || view.isolation(isolated).hidesPeer(other.get(), peer)
+                    ? List.of()
+                    : List.of(other.get());
         }
-        if (!view.isMember(conversation, peer)) {
+        if (!view.isMember(conversation, peer) && !view.groups().manages(conversation, peer)) {
             throw new RouterException(ErrorMapper.error(Rejection.UNKNOWN_CONVERSATION));
         }
         if (view.groups().hidesMembers(conversation, peer)) {
@@ -158,6 +166,7 @@ public final class ChatHandler {
         ChatView.ProfilePage page = view.chat()
                 .search(
                         caller.peer(),
+                        isolated,
                         ProfileMapper.searchPrefix(request.getPrefix()),
                         tag,
                         PageCursors.decode(request.getAfter()),
@@ -176,7 +185,9 @@ public final class ChatHandler {
         GetProfileResponse.Builder response = GetProfileResponse.newBuilder().setPeer(peer);
         if (peer.equals(caller.peer())) {
             response.setPresenceHidden(!view.chat().showsPresence(peer, peer));
-        } else if (profile.isEmpty() || view.isBlocked(peer, caller.peer())) {
+        } else if (profile.isEmpty()
+                || view.isBlocked(peer, caller.peer())
+                || view.isolation(isolated).hidesPeer(peer, caller.peer())) {
             throw new RouterException(
                     ErrorCode.UNKNOWN_NAME,
                     "no peer with this name is in the directory",

@@ -17,17 +17,19 @@ final class GrpcErrors {
     private GrpcErrors() {}
 
     static StatusRuntimeException status(Error error) {
-        ErrorInfo info = ErrorInfo.newBuilder()
+        ErrorInfo.Builder info = ErrorInfo.newBuilder()
                 .setReason(error.getCode().name())
                 .setDomain(DOMAIN)
                 .putMetadata("hint", error.getHint())
                 .putMetadata("retryable", String.valueOf(error.getRetryable()))
-                .putMetadata("leader_address", error.getLeaderAddress())
-                .build();
+                .putMetadata("leader_address", error.getLeaderAddress());
+        if (error.getRetryAfterMs() > 0) {
+            info.putMetadata("retry_after_ms", String.valueOf(error.getRetryAfterMs()));
+        }
         return StatusProto.toStatusRuntimeException(com.google.rpc.Status.newBuilder()
                 .setCode(statusCode(error.getCode()).getNumber())
                 .setMessage(error.getCode().name() + ": " + error.getMessage())
-                .addDetails(Any.pack(info))
+                .addDetails(Any.pack(info.build()))
                 .build());
     }
 

@@ -2,6 +2,7 @@ package io.peerlink.server.edge.outbox;
 
 import io.peerlink.log.v1.Command;
 import io.peerlink.log.v1.Withdraw;
+import io.peerlink.protocol.v1.Error;
 import io.peerlink.protocol.v1.GetStatusResponse;
 import io.peerlink.protocol.v1.ListScheduledRequest;
 import io.peerlink.protocol.v1.ListScheduledResponse;
@@ -13,6 +14,7 @@ import io.peerlink.server.edge.auth.Scope;
 import io.peerlink.server.edge.limits.PeerQuota;
 import io.peerlink.server.edge.protocol.CommandFuture;
 import io.peerlink.server.edge.protocol.OutboxMapper;
+import io.peerlink.server.edge.protocol.Permissions;
 import io.peerlink.server.edge.protocol.RouterException;
 import io.peerlink.server.edge.protocol.ScheduleMapper;
 import io.peerlink.server.edge.query.PageCursors;
@@ -29,6 +31,7 @@ import io.peerlink.statemachine.StateView;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.Function;
 import java.util.function.LongConsumer;
 
 /** Serves the {@code Outbox} service. Every method throws, or fails with, {@link RouterException}. Thread-safe. */
@@ -55,21 +58,29 @@ public final class OutboxHandler {
                 .thenCompose(conversation -> withdraw(
                         caller.peer(),
                         OutboxMapper.withdraw(caller, conversation, message.getSequence(), retract),
+                        rejection -> rejection == Rejection.NOT_PERMITTED
+                                // The caller has only one of the two scopes that permit a withdrawal.
+                                ? Permissions.missing(caller.has(Scope.MANAGE) ? Scope.INTERACT : Scope.MANAGE)
+                                : writes.mapper().error(rejection),
                         quota::chargeDeliveries));
     }
 
-    /** Cancels a job of any queue for an authenticated operator. */
-    public CompletableFuture<GetStatusResponse> cancelAsOperator(String operator, MessageSelection job) {
+    /** Cancels a job of any queue, or retracts a message in a managed group, for an authenticated operator. */
+    public CompletableFuture<GetStatusResponse> withdrawAsOperator(
+            String operator, MessageSelection message, boolean retract) {
         return withdraw(
                 CommandBatcher.ROUTER,
-                OutboxMapper.cancelAsOperator(
-                        operator, PeerQueries.conversation(job.getConversation()), job.getSequence()),
+                OutboxMapper.withdrawAsOperator(
+                        operator, PeerQueries.conversation(message.getConversation()), message.getSequence(), retract),
+                writes.mapper()::error,
                 recipients -> {});
     }
 
-    private CompletableFuture<GetStatusResponse> withdraw(String source, Command withdrawal, LongConsumer charge) {
+    private CompletableFuture<GetStatusResponse> withdraw(
+            String source, Command withdrawal, Function<Rejection, Error> errors, LongConsumer charge) {
         Withdraw command = withdrawal.getWithdraw();
-        return submit(source, withdrawal, Outcome.Withdrawn.class)
+        return new CommandFuture<>(Outcome.Withdrawn.class, errors, REPEAT)
+                .submit(writes.batcher(), source, withdrawal)
                 .thenComposeAsync(
                         done -> {
                             charge.accept(done.recipients());
@@ -86,7 +97,8 @@ public final class OutboxHandler {
     /** The state machine has authorized the caller, who may be an admin that was never a recipient. */
     private GetStatusResponse status(StateView view, Withdraw command) {
         String caller = command.getCaller().getPeer();
-        Optional<StateView.MessageStatus> visible = view.groups().hidesMembers(command.getConversation(), caller)
+        Optional<StateView.MessageStatus> visible = command.getOperator().isEmpty()
+                        && view.groups().hidesMembers(command.getConversation(), caller)
                 ? view.status(caller, command.getConversation(), command.getSequence(), false, "", RECIPIENTS_MAX)
                 : view.trace(command.getConversation(), command.getSequence(), false, "", RECIPIENTS_MAX);
         return visible.map(status -> PeerQueries.response(command.getConversation(), status, true))

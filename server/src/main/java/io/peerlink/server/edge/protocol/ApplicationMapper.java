@@ -6,11 +6,12 @@ import io.peerlink.log.v1.BackEndCommand;
 import io.peerlink.log.v1.ChangeGroup;
 import io.peerlink.log.v1.Command;
 import io.peerlink.log.v1.GrantBackEnd;
-import io.peerlink.log.v1.JoinGroup;
+import io.peerlink.log.v1.OperatorCommand;
 import io.peerlink.log.v1.PeerRequest;
 import io.peerlink.log.v1.Request;
 import io.peerlink.protocol.v1.AddMembersRequest;
 import io.peerlink.protocol.v1.ErrorCode;
+import io.peerlink.protocol.v1.PutGroupRequest;
 import io.peerlink.protocol.v1.PutUserRequest;
 import io.peerlink.protocol.v1.UpdateGroupRequest;
 import io.peerlink.server.config.Issuer;
@@ -18,6 +19,8 @@ import io.peerlink.server.config.ServerConfig;
 import io.peerlink.server.edge.auth.JwtIssuers;
 import io.peerlink.server.edge.auth.Principal;
 import io.peerlink.statemachine.Rejection;
+import java.util.Collection;
+import java.util.Optional;
 
 /** Validates and translates the requests of back ends, and changes of a group's settings. Invalid input throws {@link RouterException}. */
 public final class ApplicationMapper {
@@ -26,6 +29,36 @@ public final class ApplicationMapper {
     private ApplicationMapper() {}
 
     public static Command updateGroup(Principal caller, String group, UpdateGroupRequest request) {
+        return Command.newBuilder()
+                .setPeerRequest(PeerRequest.newBuilder()
+                        .setCaller(FrameMapper.caller(caller))
+                        .setRequest(Request.newBuilder().setChangeGroup(update(group, request))))
+                .build();
+    }
+
+    public static Command updateAsOperator(String group, UpdateGroupRequest request) {
+        return command(OperatorCommand.newBuilder().setChangeGroup(update(group, request)));
+    }
+
+    public static Command changeAsOperator(io.peerlink.protocol.v1.ChangeGroup request, ServerConfig.Limits limits) {
+        Request change = GroupChangeMapper.command(request, limits).build();
+        if (change.hasRefused()) {
+            throw new RouterException(ErrorMapper.error(
+                    Rejection.of(change.getRefused().getRejection()).orElseThrow()));
+        }
+        return command(OperatorCommand.newBuilder().setChangeGroup(change.getChangeGroup()));
+    }
+
+    public static Command suspend(String peer, boolean suspended) {
+        return command(OperatorCommand.newBuilder()
+                .setSuspend(OperatorCommand.Suspend.newBuilder().setPeer(peer).setSuspended(suspended)));
+    }
+
+    private static Command command(OperatorCommand.Builder command) {
+        return Command.newBuilder().setOperatorCommand(command).build();
+    }
+
+    private static ChangeGroup.Builder update(String group, UpdateGroupRequest request) {
         ChangeGroup.Update.Builder update = ChangeGroup.Update.newBuilder();
         if (request.hasTitle()) {
             update.setTitle(request.getTitle());
@@ -42,13 +75,7 @@ public final class ApplicationMapper {
         if (request.hasAnnouncements()) {
             update.setAnnouncements(request.getAnnouncements());
         }
-        return Command.newBuilder()
-                .setPeerRequest(PeerRequest.newBuilder()
-                        .setCaller(FrameMapper.caller(caller))
-                        .setRequest(Request.newBuilder()
-                                .setChangeGroup(
-                                        ChangeGroup.newBuilder().setGroup(group).setUpdate(update))))
-                .build();
+        return ChangeGroup.newBuilder().setGroup(group).setUpdate(update);
     }
 
     public static Command grant(String peer, String issuer) {
@@ -58,8 +85,8 @@ public final class ApplicationMapper {
     }
 
     /** @param name the peer name for the request's subject */
-    public static Command putUser(
-            Principal caller, ServerConfig.Access access, Issuer issuer, String name, PutUserRequest request) {
+    public static BackEndCommand.Builder putUser(
+            ServerConfig.Access access, Issuer issuer, String name, PutUserRequest request) {
         boolean derived = !name.equals(request.getSubject());
         BackEndCommand.PutUser.Builder user =
                 BackEndCommand.PutUser.newBuilder().setDerived(derived);
@@ -70,12 +97,7 @@ public final class ApplicationMapper {
                         issuer.nameClaim().equals("sub")
                                 ? JwtIssuers.hashSubject(request.getSubject())
                                 : ByteString.EMPTY)
-                .setReserved(
-                        issuer.derives(name)
-                                ? !derived
-                                : !Issuer.reserving(access.issuers(), name)
-                                        .orElse(issuer)
-                                        .equals(issuer))
+                .setReserved(issuer.derives(name) ? !derived : isReservedForOther(access, issuer, name))
                 .setAdmission(
                         access.registration() == ServerConfig.Registration.CLOSED
                                 ? Admission.ADMISSION_NOBODY
@@ -86,27 +108,48 @@ public final class ApplicationMapper {
             }
             user.setProfile(ProfileMapper.command(name, request.getProfile()));
         }
-        return command(
-                caller, BackEndCommand.newBuilder().setIssuer(issuer.name()).setPutUser(user));
+        if (request.hasSuspended()) {
+            user.setSuspended(request.getSuspended());
+        }
+        return BackEndCommand.newBuilder().setIssuer(issuer.name()).setPutUser(user);
     }
 
-    public static Command eraseUser(Principal caller, Issuer issuer, String name) {
-        return command(
-                caller, BackEndCommand.newBuilder().setIssuer(issuer.name()).setEraseUser(name));
+    private static boolean isReservedForOther(ServerConfig.Access access, Issuer issuer, String name) {
+        return !Issuer.reserving(access.issuers(), name).orElse(issuer).equals(issuer);
     }
 
-    public static Command addMembers(Principal caller, AddMembersRequest request, ServerConfig.Limits limits) {
-        if (request.getPeersCount() > MEMBERS_MAX) {
+    /** @param members peer names */
+    public static BackEndCommand.Builder putGroup(
+            ServerConfig config, Issuer issuer, String group, Collection<String> members, PutGroupRequest request) {
+        BackEndCommand.Builder command = BackEndCommand.newBuilder().setIssuer(issuer.name());
+        command.getPutGroupBuilder()
+                .getGroupBuilder()
+                .setGroup(group)
+                .setReserved(issuer.derives(group) || isReservedForOther(config.access(), issuer, group))
+                .setTitle(request.getTitle())
+                .setRetentionMs(request.getRetentionMs())
+                .setSharedHistory(request.getSharedHistory())
+                .setAnnouncements(request.getAnnouncements());
+        command.getPutGroupBuilder()
+                .getMembersBuilder()
+                .setJoin(GroupChangeMapper.join(group, config.limits()))
+                .addAllPeers(members);
+        return command;
+    }
+
+    public static void requireFewNames(int names) {
+        if (names > MEMBERS_MAX) {
             throw new RouterException(
                     ErrorCode.BAD_REQUEST,
                     "too many names in one request (limit 1,000)",
                     "split the list into several requests");
         }
+    }
+
+    public static BackEndCommand.Builder addMembers(AddMembersRequest request, ServerConfig.Limits limits) {
+        requireFewNames(request.getPeersCount());
         BackEndCommand.AddMembers.Builder members = BackEndCommand.AddMembers.newBuilder()
-                .setJoin(JoinGroup.newBuilder()
-                        .setGroup(Names.require(request.getGroup()))
-                        .setMembershipsMax(limits.groupsPerPeer())
-                        .setMembersMax(limits.membersPerGroup()));
+                .setJoin(GroupChangeMapper.join(Names.require(request.getGroup()), limits));
         for (String peer : request.getPeersList()) {
             members.addPeers(Names.canonical(peer)
                     .orElseThrow(() -> new RouterException(
@@ -119,12 +162,14 @@ public final class ApplicationMapper {
                     .orElseThrow(() -> new RouterException(ErrorMapper.error(Rejection.BAD_REQUEST)))
                     .getNumber());
         }
-        return command(caller, BackEndCommand.newBuilder().setAddMembers(members));
+        return BackEndCommand.newBuilder().setAddMembers(members);
     }
 
-    private static Command command(Principal caller, BackEndCommand.Builder command) {
+    /** @param caller empty for an operator */
+    public static Command command(Optional<Principal> caller, BackEndCommand.Builder command) {
+        caller.map(FrameMapper::caller).ifPresent(command::setCaller);
         return Command.newBuilder()
-                .setBackEndCommand(command.setCaller(FrameMapper.caller(caller)))
+                .setBackEndCommand(command.setByOperator(caller.isEmpty()))
                 .build();
     }
 }

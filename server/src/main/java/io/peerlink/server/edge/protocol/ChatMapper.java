@@ -81,6 +81,7 @@ public final class ChatMapper {
                 .setReact(ChatCommand.React.newBuilder()
                         .setKey(key)
                         .setNormalizedKey(normalizedKey(key, !request.getRemove()))
+                        .setEmoji(Emoji.isOne(key))
                         .setRemove(request.getRemove())));
     }
 

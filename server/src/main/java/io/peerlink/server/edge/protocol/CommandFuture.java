@@ -47,7 +47,8 @@ public final class CommandFuture<T extends Outcome> implements OutcomeListener {
         if (expected.isInstance(outcome)) {
             future.complete(expected.cast(outcome));
         } else if (outcome instanceof Outcome.Refused refused) {
-            future.completeExceptionally(new RouterException(errors.apply(refused.rejection())));
+            future.completeExceptionally(new RouterException(
+                    ErrorMapper.retryAfter(errors.apply(refused.rejection()), refused.retryAfterMs())));
         } else {
             future.completeExceptionally(new IllegalStateException("unexpected outcome: " + outcome));
         }

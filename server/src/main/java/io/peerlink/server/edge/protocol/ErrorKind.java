@@ -95,6 +95,7 @@ public enum ErrorKind {
             case BAD_TOKEN, BAD_SIGNATURE, OPERATOR_NEEDED -> BAD_CREDENTIAL;
             case WRONG_KEY -> WRONG_KEY;
             case NOT_PERMITTED,
+                    SUSPENDED,
                     NOT_A_MEMBER,
                     BANNED,
                     NOT_INVITED,

@@ -38,7 +38,11 @@ public final class ErrorMapper {
             case EDIT_OF_SEALED, EDIT_TOO_LATE -> ErrorCode.NOT_EDITABLE;
             case EDIT_TOO_LARGE -> ErrorCode.BODY_TOO_LARGE;
             case ORDER_WITHOUT_QUEUE -> ErrorCode.NOT_A_QUEUE;
-            case BAD_TITLE, BAD_ORDER_KEY -> ErrorCode.BAD_REQUEST;
+            case BAD_TITLE, BAD_ORDER_KEY, NOT_AN_EMOJI, NOT_A_USER -> ErrorCode.BAD_REQUEST;
+            case PROFILE_FIXED, GRANT_NOT_TRANSFERABLE -> ErrorCode.NOT_PERMITTED;
+            case ALLOWANCE_USED -> ErrorCode.RATE_LIMITED;
+            case TOO_MANY_MANAGED_GROUPS -> ErrorCode.TOO_MANY_GROUPS;
+            case NOT_MANAGED -> ErrorCode.UNKNOWN_NAME;
             default -> ErrorCode.valueOf(rejection.name());
         };
     }
@@ -48,6 +52,16 @@ public final class ErrorMapper {
         return error(rejection).toBuilder()
                 .setMessage(message(rejection) + limit(rejection, limits))
                 .build();
+    }
+
+    /** Adds the time to wait to an error. A time of 0 leaves it as it is. */
+    static Error retryAfter(Error error, long waitMs) {
+        return waitMs == 0
+                ? error
+                : error.toBuilder()
+                        .setRetryAfterMs(waitMs)
+                        .setHint("retry in " + (waitMs + 999) / 1_000 + " s")
+                        .build();
     }
 
     /** Formats a limit for the end of a message: {@code " (limit 20,000; limits.members-per-group)"}. 0 means none. */
@@ -64,6 +78,7 @@ public final class ErrorMapper {
             case RATE_LIMITED -> limit(limits.sendsPerSecond(), "limits.sends-per-second");
             case FANOUT_LIMITED -> limit(limits.deliveriesPerSecond(), "limits.deliveries-per-second");
             case TOO_MANY_GROUPS -> limit(limits.groupsPerPeer(), "limits.groups-per-peer");
+            case TOO_MANY_MANAGED_GROUPS -> limit(limits.managedGroupsPerPeer(), "limits.managed-groups-per-peer");
             case GROUP_FULL, TOO_MANY_BANNED -> limit(limits.membersPerGroup(), "limits.members-per-group");
             case TOO_MANY_BLOCKED -> limit(limits.blockedPerPeer(), "limits.blocked-per-peer");
             case TOO_MANY_INVITED ->
@@ -167,6 +182,15 @@ public final class ErrorMapper {
             case INVITATION_NEEDED -> "without the scope manage, a token can join only by invitation";
             case ORDER_WITHOUT_QUEUE -> "only a job can have an order key, and no queue has this name";
             case BAD_TITLE -> "the title must have at most 100 characters, without control characters";
+            case SUSPENDED -> "the user is suspended";
+            case ALLOWANCE_USED ->
+                "you exceeded your issuer's limit of messages, edits and reactions (sends-per-minute)";
+            case PROFILE_FIXED -> "only the back end of your issuer can change your profile (profiles)";
+            case NOT_AN_EMOJI -> "your issuer permits only one emoji as the key of a reaction (reactions)";
+            case TOO_MANY_MANAGED_GROUPS -> "the user is a member of too many managed groups";
+            case NOT_MANAGED -> "no managed group has this name";
+            case GRANT_NOT_TRANSFERABLE -> "a back end cannot hand over a managed group";
+            case NOT_A_USER -> "the peer is not a user of a JWT issuer";
             case UNKNOWN_MESSAGE -> "you have no message with this id";
             case NOT_THE_SENDER ->
                 "only the sender, or an owner or admin of the group, can cancel or retract a message";
@@ -217,7 +241,9 @@ public final class ErrorMapper {
             case NOT_A_PEER -> "name a peer; messages to groups are not encrypted end to end";
             case PEER_NOT_A_MEMBER -> "list the members with: peerlink group members GROUP";
             case BAD_TOKEN -> "create a new one with: peerlink token create";
-            case NOT_PERMITTED -> "use a token with that scope";
+            case NOT_PERMITTED ->
+                "a message needs send, a read mark or a rejection needs receive, and most other changes need manage;"
+                        + " a new token can have only its creator's scopes";
             case TOO_MANY_TOKENS -> "revoke a token first";
             case UNKNOWN_TOKEN -> "list your tokens with: peerlink token ls";
             case IDEMPOTENCY_CONFLICT -> "use a new key for each message";
@@ -255,6 +281,14 @@ public final class ErrorMapper {
             case BAD_ORDER_KEY -> "use the id of the entity, or a hash of the text";
             case INVITATION_NEEDED ->
                 "ask an admin of the group for an invitation, or use a token with the scope manage";
+            case SUSPENDED -> "ask the application's support; its back end or an operator can restore the user";
+            case ALLOWANCE_USED -> "send more slowly";
+            case PROFILE_FIXED -> "change the profile in the application";
+            case NOT_AN_EMOJI -> "use one emoji";
+            case TOO_MANY_MANAGED_GROUPS -> "remove the user from finished groups, or delete them";
+            case NOT_MANAGED -> "list the managed groups with: peerlink admin groups";
+            case GRANT_NOT_TRANSFERABLE -> "give the member the role owner without handing over";
+            case NOT_A_USER -> "shut it out with: peerlink admin lock NAME";
             case NOT_THE_SENDER -> "ask the sender or an admin";
             case NOT_A_BACK_END -> "ask an operator to run: peerlink admin grant NAME --issuer ISSUER";
             case UNKNOWN_WEBHOOK -> "set one with: peerlink webhook set URL";

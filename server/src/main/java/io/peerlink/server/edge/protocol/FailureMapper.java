@@ -3,6 +3,7 @@ package io.peerlink.server.edge.protocol;
 import io.peerlink.log.v1.EndDelivery;
 import io.peerlink.log.v1.Request;
 import io.peerlink.protocol.v1.Failure;
+import io.peerlink.server.edge.auth.Principal;
 import io.peerlink.statemachine.StateView;
 import java.nio.charset.StandardCharsets;
 
@@ -25,6 +26,14 @@ public final class FailureMapper {
             reason.append(character);
         }
         return reason.toString().strip();
+    }
+
+    static Request.Builder reject(Principal caller, long inboxSequence, Failure failure) {
+        return reject(
+                inboxSequence,
+                failure.toBuilder()
+                        .setReason(caller.unchecked(failure.getReason()))
+                        .build());
     }
 
     static Request.Builder reject(long inboxSequence, Failure failure) {

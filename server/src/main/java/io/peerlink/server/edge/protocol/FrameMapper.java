@@ -217,7 +217,7 @@ public final class FrameMapper {
     }
 
     public static Command reject(Principal caller, long inboxSequence, Failure failure) {
-        return peerRequest(caller, FailureMapper.reject(inboxSequence, failure));
+        return peerRequest(caller, FailureMapper.reject(caller, inboxSequence, failure));
     }
 
     private static Command peerRequest(Principal caller, Request.Builder request) {
@@ -290,7 +290,7 @@ public final class FrameMapper {
         } else if (run.result() instanceof RequestResult.Done done) {
             outcome.setDone(Done.newBuilder().setSubject(done.subject()).setAtMs(done.atMs()));
         } else if (run.result() instanceof RequestResult.Refused refused) {
-            outcome.setRefused(error(refused.rejection()));
+            outcome.setRefused(ErrorMapper.retryAfter(error(refused.rejection()), refused.retryAfterMs()));
         }
         return outcome.build();
     }

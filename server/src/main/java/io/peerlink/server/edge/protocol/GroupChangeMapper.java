@@ -1,6 +1,7 @@
 package io.peerlink.server.edge.protocol;
 
 import io.peerlink.log.v1.ChangeGroup;
+import io.peerlink.log.v1.JoinGroup;
 import io.peerlink.log.v1.Request;
 import io.peerlink.protocol.v1.GroupRole;
 import io.peerlink.server.config.ServerConfig.Limits;
@@ -13,16 +14,28 @@ final class GroupChangeMapper {
     private GroupChangeMapper() {}
 
     static void write(io.peerlink.protocol.v1.Request request, CommandWriter to, Limits limits) {
-        var requested = request.getChangeGroup();
+        to.other(command(request.getChangeGroup(), limits), RequestMapper.checksum(request));
+    }
+
+    /** Returns a join with the configured limits. */
+    static JoinGroup.Builder join(String group, Limits limits) {
+        return JoinGroup.newBuilder()
+                .setGroup(group)
+                .setMembershipsMax(limits.groupsPerPeer())
+                .setManagedMembershipsMax(limits.managedGroupsPerPeer())
+                .setMembersMax(limits.membersPerGroup());
+    }
+
+    /** Returns the change, or its refusal. */
+    static Request.Builder command(io.peerlink.protocol.v1.ChangeGroup requested, Limits limits) {
         Optional<String> group = Names.canonical(requested.getGroup());
         // Deleting a group needs no peer.
         Optional<String> peer = requested.hasDelete() && requested.getPeer().isEmpty()
                 ? Optional.of("")
                 : Names.canonical(requested.getPeer());
-        int checksum = RequestMapper.checksum(request);
+
         if (group.isEmpty() || peer.isEmpty()) {
-            to.refuse(Rejection.BAD_NAME, checksum);
-            return;
+            return CommandWriter.refusal(Rejection.BAD_NAME);
         }
         ChangeGroup.Builder change =
                 ChangeGroup.newBuilder().setGroup(group.get()).setPeer(peer.get());
@@ -37,8 +50,7 @@ final class GroupChangeMapper {
             case SET_ROLE -> {
                 Optional<Role> role = role(requested.getSetRole().getRole());
                 if (role.isEmpty()) {
-                    to.refuse(Rejection.BAD_REQUEST, checksum);
-                    return;
+                    return CommandWriter.refusal(Rejection.BAD_REQUEST);
                 }
                 change.getSetRoleBuilder()
                         .setRole(role.get().getNumber())
@@ -46,11 +58,10 @@ final class GroupChangeMapper {
             }
             case DELETE -> change.getDeleteBuilder();
             case CHANGE_NOT_SET -> {
-                to.refuse(Rejection.BAD_REQUEST, checksum);
-                return;
+                return CommandWriter.refusal(Rejection.BAD_REQUEST);
             }
         }
-        to.other(Request.newBuilder().setChangeGroup(change), checksum);
+        return Request.newBuilder().setChangeGroup(change);
     }
 
     static Optional<Role> role(GroupRole role) {

@@ -51,10 +51,7 @@ public final class OperatorChanges {
         OperatorCommand.Builder command = OperatorCommand.newBuilder();
         command.getAppointOwnerBuilder()
                 .setPeer(Names.require(request.getPeer()))
-                .getJoinBuilder()
-                .setGroup(Names.require(request.getGroup()))
-                .setMembershipsMax(limits.groupsPerPeer())
-                .setMembersMax(limits.membersPerGroup());
+                .setJoin(GroupChangeMapper.join(Names.require(request.getGroup()), limits));
         return submit(command, Outcome.Done.class).thenApply(done -> AppointOwnerResponse.getDefaultInstance());
     }
 

@@ -19,16 +19,17 @@ public final class OutboxMapper {
                         .setConversation(conversation)
                         .setSequence(sequence)
                         .setRetract(retract)
-                        .setAsSender(caller.has(Scope.SEND))
+                        .setAsSender(caller.has(Scope.INTERACT))
                         .setAsAdmin(caller.has(Scope.MANAGE)))
                 .build();
     }
 
-    public static Command cancelAsOperator(String operator, String queue, long sequence) {
+    public static Command withdrawAsOperator(String operator, String conversation, long sequence, boolean retract) {
         return Command.newBuilder()
                 .setWithdraw(Withdraw.newBuilder()
                         .setOperator(operator)
-                        .setConversation(queue)
+                        .setConversation(conversation)
+                        .setRetract(retract)
                         .setSequence(sequence))
                 .build();
     }

@@ -20,11 +20,13 @@ public final class Permissions {
     }
 
     public static Error missing(Scope scope) {
+        String names = switch (scope) {
+            case SELF -> "manage or self";
+            case INTERACT -> "send or interact";
+            case SEND, RECEIVE, MANAGE -> scope.name().toLowerCase(Locale.ROOT);
+        };
         return ErrorMapper.error(
-                ErrorCode.NOT_PERMITTED,
-                "the token lacks the scope "
-                        + (scope == Scope.SELF ? "manage or self" : scope.name().toLowerCase(Locale.ROOT)),
-                "use a token with that scope");
+                ErrorCode.NOT_PERMITTED, "the token lacks the scope " + names, "use a token with that scope");
     }
 
     /** Returns the scope that a request needs. */

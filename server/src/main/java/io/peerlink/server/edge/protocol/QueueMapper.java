@@ -92,7 +92,7 @@ public final class QueueMapper {
                 .setLeaseId(leaseId)
                 .setLease(QueueCommand.Lease.newBuilder()
                         .setJobsMax(jobsMax(request))
-                        .setInstance(request.getInstance())
+                        .setInstance(caller.unchecked(request.getInstance()))
                         .setNoPrefetch(request.getNoPrefetch())));
     }
 
@@ -110,7 +110,7 @@ public final class QueueMapper {
             if (jobs > JOBS_MAX) {
                 throw badRequest("too many jobs in one request (limit 1,000)", "settle them in several requests");
             }
-            settle.addResults(result(result));
+            settle.addResults(result(caller, result));
         }
         if (jobs == 0) {
             throw badRequest("the request has no result", "name at least one job");
@@ -120,7 +120,7 @@ public final class QueueMapper {
                 .setSettle(settle));
     }
 
-    private static QueueCommand.Result.Builder result(JobResult result) {
+    private static QueueCommand.Result.Builder result(Principal caller, JobResult result) {
         QueueCommand.Action action = switch (result.getAction()) {
             case JOB_CONFIRM -> QueueCommand.Action.CONFIRM;
             case JOB_RELEASE -> QueueCommand.Action.RELEASE;
@@ -136,7 +136,7 @@ public final class QueueMapper {
                 .setFirst(sequence(result.getFirstSequence()))
                 .setCount(result.getCount())
                 .setAction(action)
-                .setReason(FailureMapper.reason(result.getReason()));
+                .setReason(FailureMapper.reason(caller.unchecked(result.getReason())));
         return result.hasDelayMs() ? logged.setDelayMs(result.getDelayMs()) : logged;
     }
 

@@ -11,10 +11,21 @@ import io.peerlink.protocol.v1.SubmitRequest;
 import io.peerlink.protocol.v1.TokenScope;
 import io.peerlink.protocol.v1.UpdateGroupRequest;
 import io.peerlink.protocol.v1.UpdateQueueRequest;
+import io.peerlink.statemachine.Formats;
 
-/** Recognizes the fields that log format 15 added to earlier requests. An older leader would silently ignore them. */
+/** Recognizes the fields that log formats 15 and 16 added to earlier requests. An older leader would silently ignore them. */
 public final class RecentFields {
     private RecentFields() {}
+
+    /** Returns the lowest log format that can carry the call's fields. */
+    public static int formatOf(Message call) {
+        if ((call instanceof PutUserRequest user && user.hasSuspended())
+                || (call instanceof CreateTokenRequest token
+                        && token.getScopesList().contains(TokenScope.SCOPE_INTERACT))) {
+            return Formats.VERSION_0_5;
+        }
+        return areUsedBy(call) ? Formats.VERSION_0_4 : Formats.BASELINE;
+    }
 
     public static boolean areUsedBy(Message call) {
         return (call instanceof SubmitRequest submit && areUsedBy(submit.getRequest()))

@@ -6,7 +6,6 @@ import io.peerlink.log.v1.CreateGroup;
 import io.peerlink.log.v1.ExpireDeliveries;
 import io.peerlink.log.v1.HidePresence;
 import io.peerlink.log.v1.InboxRange;
-import io.peerlink.log.v1.JoinGroup;
 import io.peerlink.log.v1.LeaveGroup;
 import io.peerlink.log.v1.MarkRead;
 import io.peerlink.log.v1.PublishKeys;
@@ -101,10 +100,7 @@ public final class RequestMapper {
                         request.getJoinGroup().getGroup(),
                         to,
                         group -> Request.newBuilder()
-                                .setJoinGroup(JoinGroup.newBuilder()
-                                        .setGroup(group)
-                                        .setMembershipsMax(limits.groupsPerPeer())
-                                        .setMembersMax(limits.membersPerGroup())
+                                .setJoinGroup(GroupChangeMapper.join(group, limits)
                                         .setNeedsInvitation(Permissions.needsInvitation(caller, request))));
             case LEAVE_GROUP ->
                 named(
@@ -131,6 +127,7 @@ public final class RequestMapper {
             case REJECT_DELIVERY ->
                 to.other(
                         FailureMapper.reject(
+                                caller,
                                 request.getRejectDelivery().getInboxSequence(),
                                 request.getRejectDelivery().getFailure()),
                         checksum(request));

@@ -88,9 +88,13 @@ public final class TokenMapper {
                         .setCaller(FrameMapper.caller(caller))
                         .setToken(grant)
                         .setTokensMax(tokensMax)
-                        .setImpliedScopes(
-                                caller.has(Scope.SELF) ? grant.getScopes() & Scope.bitOf(TokenScope.SCOPE_SELF) : 0))
+                        .setImpliedScopes(grant.getScopes() & implied(caller)))
                 .build();
+    }
+
+    private static int implied(Principal caller) {
+        return (caller.has(Scope.SELF) ? Scope.bitOf(TokenScope.SCOPE_SELF) : 0)
+                | (caller.has(Scope.INTERACT) ? Scope.bitOf(TokenScope.SCOPE_INTERACT) : 0);
     }
 
     private static int scopes(CreateTokenRequest request) {
@@ -98,7 +102,8 @@ public final class TokenMapper {
         for (TokenScope scope : request.getScopesList()) {
             int bit = Scope.bitOf(scope);
             if (bit == 0) {
-                throw new RouterException(ErrorCode.BAD_REQUEST, "unknown scope", "use send, receive, self or manage");
+                throw new RouterException(
+                        ErrorCode.BAD_REQUEST, "unknown scope", "use send, interact, receive, self or manage");
             }
             scopes |= bit;
         }

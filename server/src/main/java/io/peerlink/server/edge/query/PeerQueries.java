@@ -44,6 +44,7 @@ import io.peerlink.statemachine.StateView.PendingPage;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * The queries that a peer can run, as functions of the applied state. Each checks that the caller may see the result
@@ -197,7 +198,7 @@ public final class PeerQueries {
         int size = Pages.size(request.getPageSize());
         List<MemberView> members = view.members(group, request.getAfterPeer(), size + 1)
                 .orElseThrow(() -> refusal(ErrorCode.UNKNOWN_NAME, "no such group", SPELLING));
-        if (!view.isMember(group, caller)) {
+        if (!view.isMember(group, caller) && !view.groups().manages(group, caller)) {
             throw refusal(ErrorCode.NOT_A_MEMBER, "only members can list the members of a group", "join it first");
         }
         if (view.groups().hidesMembers(group, caller)) {
@@ -209,10 +210,15 @@ public final class PeerQueries {
                     .stream()
                     .toList();
         }
+        return members(view, caller, members, size);
+    }
+
+    /** @param members up to one more than the page holds */
+    public static ListMembersResponse members(StateView view, String viewer, List<MemberView> members, int size) {
         ListMembersResponse.Builder answer = ListMembersResponse.newBuilder().setMore(members.size() > size);
         List<String> names = view.chat()
                 .displayNames(
-                        caller,
+                        viewer,
                         members.stream().limit(size).map(MemberView::peer).toList());
         for (int i = 0; i < names.size(); i++) {
             MemberView member = members.get(i);
@@ -225,7 +231,8 @@ public final class PeerQueries {
         return answer.build();
     }
 
-    public static GetPeerKeysResponse getPeerKeys(Principal principal, StateView view, GetPeerKeysRequest request) {
+    public static GetPeerKeysResponse getPeerKeys(
+            Principal principal, StateView view, Set<String> isolated, GetPeerKeysRequest request) {
         String caller = principal.peer();
         String peer = Names.require(request.getPeer());
         if (view.members(peer, "", 1).isPresent()) {
@@ -236,7 +243,8 @@ public final class PeerQueries {
         }
         // As with a send, a blocked caller gets the same error as for an unknown name.
         PeerKeysView keys = view.peerKeys(peer)
-                .filter(known -> !view.isBlocked(peer, caller))
+                .filter(known -> !view.isBlocked(peer, caller)
+                        && !view.isolation(isolated).hidesPeer(peer, caller))
                 .orElseThrow(() -> refusal(ErrorCode.UNKNOWN_NAME, "no peer has this name", SPELLING));
         return GetPeerKeysResponse.newBuilder()
                 .setIdentityKey(keys.identityKey())
@@ -255,10 +263,10 @@ public final class PeerQueries {
     }
 
     public static ListInvitationsResponse listInvitations(
-            Principal principal, StateView view, ListInvitationsRequest request) {
+            Principal principal, StateView view, Set<String> isolated, ListInvitationsRequest request) {
         String caller = principal.peer();
         int size = Pages.size(request.getPageSize());
-        List<InvitationView> invitations = view.invitationsOf(caller, request.getAfterGroup(), size + 1);
+        List<InvitationView> invitations = view.invitationsOf(caller, isolated, request.getAfterGroup(), size + 1);
         ListInvitationsResponse.Builder answer =
                 ListInvitationsResponse.newBuilder().setMore(invitations.size() > size);
         invitations.stream()

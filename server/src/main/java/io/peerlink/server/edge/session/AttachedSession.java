@@ -324,7 +324,7 @@ final class AttachedSession implements DeliverySink {
             return;
         }
         receiptsOnly = wanted.filter() == InboxFilter.RECEIPTS;
-        if (!principal.has(Scope.RECEIVE) && !(receiptsOnly && principal.has(Scope.SEND))) {
+        if (!principal.has(Scope.RECEIVE) && !(receiptsOnly && principal.has(Scope.INTERACT))) {
             endWith(Permissions.missing(Scope.RECEIVE));
             return;
         }
@@ -386,7 +386,7 @@ final class AttachedSession implements DeliverySink {
                 acks.advanced(sequence, advanced.cursor());
             } else if (outcome instanceof Outcome.Refused refused) {
                 switch (refused.rejection()) {
-                    case BAD_TOKEN, WRONG_KEY -> endWith(mapper.error(refused.rejection()));
+                    case BAD_TOKEN, WRONG_KEY, SUSPENDED -> endWith(mapper.error(refused.rejection()));
                     // A session that erased its own peer must get that response before it ends.
                     case ERASED -> {}
                     default -> sendError(mapper.error(refused.rejection()));

@@ -109,10 +109,10 @@ public final class Authenticator {
     }
 
     private CompletableFuture<Principal> verify(Credentials credentials) {
-        return tokens.verify(credentials.apiToken(), clockMs.getAsLong(), work).thenApply(holder -> {
+        return tokens.verify(credentials.apiToken(), clockMs.getAsLong(), work).thenCompose(holder -> {
             Principal caller = holder.orElseThrow(() -> new RouterException(ErrorMapper.error(Rejection.BAD_TOKEN)));
             connections.attached(credentials.remote(), caller.peer());
-            return caller;
+            return jwts.requireActive(caller);
         });
     }
 }

@@ -38,8 +38,12 @@ public final class JwtLogin {
     private static final Logger LOGGER = LoggerFactory.getLogger(JwtLogin.class);
     private static final Error NOT_OWNED = ErrorMapper.error(
             ErrorCode.BAD_TOKEN,
-            "the JWT's name does not belong to its issuer, or an operator locked it",
-            "use another name, or ask an operator to recover it with peerlink admin assign or free");
+            "the JWT's name has another owner",
+            "set derive-names = always for the JWT's issuer, which gives its new users derived names");
+    private static final Error SHUT_OUT = ErrorMapper.error(
+            ErrorCode.BAD_TOKEN,
+            "the JWT's name was locked or erased",
+            "attach with the code of the lock; an erased user needs a new subject");
 
     private final JwtIssuers issuers;
     private final UnaryAdmission admission;
@@ -86,6 +90,7 @@ public final class JwtLogin {
             return CompletableFuture.completedFuture(jwt)
                     .thenComposeAsync(token -> issuers.verify(token, batcher.clockMs()), work)
                     .exceptionallyCompose(failure -> CompletableFuture.failedFuture(translate(failure)))
+                    .thenCompose(verified -> issuers.named(verified, work))
                     .thenCompose(verified -> {
                         String name = verified.holder().peer();
                         if (!expectedName.orElse(name).equals(name)) {
@@ -125,6 +130,9 @@ public final class JwtLogin {
                     ? register(jwt, unlockCode, remote)
                     : confirmOwner(jwt, owner.get());
         }
+        if (owner.get().suspended()) {
+            return requireActive(jwt.holder());
+        }
         boolean binds =
                 owner.get().subject().isEmpty() && !jwt.subject().isEmpty() && format.inForce() >= Formats.APPLICATIONS;
         return binds ? register(jwt, unlockCode, remote) : CompletableFuture.completedFuture(null);
@@ -134,9 +142,25 @@ public final class JwtLogin {
     private CompletableFuture<?> confirmOwner(VerifiedJwt jwt, JwtOwner known) {
         return issuers.owns(jwt, work).thenAccept(owns -> {
             if (!owns) {
-                boolean sameIssuer = known.issuer().equals(jwt.holder().issuer());
-                throw new RouterException(error(sameIssuer ? Rejection.OTHER_SUBJECT : Rejection.NAME_TAKEN));
+                throw new RouterException(refusal(jwt.holder().issuer(), known));
             }
+        });
+    }
+
+    private static Error refusal(String issuer, JwtOwner owner) {
+        if (!owner.registeredBy().equals(issuer)) {
+            return NOT_OWNED;
+        }
+        return owner.issuer().isEmpty() ? SHUT_OUT : ErrorMapper.error(Rejection.OTHER_SUBJECT);
+    }
+
+    /** Returns the caller, or fails with {@code SUSPENDED}. Never call it on an event loop. */
+    CompletableFuture<Principal> requireActive(Principal caller) {
+        return issuers.isSuspended(caller.peer(), work).thenApply(suspended -> {
+            if (suspended) {
+                throw new RouterException(ErrorMapper.error(Rejection.SUSPENDED));
+            }
+            return caller;
         });
     }
 

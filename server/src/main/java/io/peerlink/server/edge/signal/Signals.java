@@ -38,6 +38,7 @@ public final class Signals {
     private final LinearizableReads reads;
     private final Executor executor;
     private final LongSupplier clockMs;
+    private final Set<String> isolated;
     private final ClusterPresence presence = new ClusterPresence();
     private final Map<String, Set<Watcher>> byOwner = new ConcurrentHashMap<>();
     private final Map<String, Set<Watcher>> byWatched = new ConcurrentHashMap<>();
@@ -55,8 +56,10 @@ public final class Signals {
 
     /**
      * @param executor runs the tasks that read the state
+     * @param isolated the issuers across whose boundaries no presence is reported
      */
-    public Signals(LinearizableReads reads, Executor executor, LongSupplier clockMs) {
+    public Signals(LinearizableReads reads, Executor executor, LongSupplier clockMs, Set<String> isolated) {
+        this.isolated = isolated;
         this.reads = reads;
         this.executor = executor;
         this.clockMs = clockMs;
@@ -109,7 +112,9 @@ public final class Signals {
 
     /** Returns the presence that the viewer may see. */
     public Presence presence(StateView view, String viewer, String peer) {
-        return viewer.equals(peer) || view.chat().showsPresence(peer, viewer)
+        return viewer.equals(peer)
+                        || (view.chat().showsPresence(peer, viewer)
+                                && !view.isolation(isolated).hidesPeer(peer, viewer))
                 ? presence.of(peer)
                 : Presence.newBuilder().setPeer(peer).build();
     }

@@ -363,11 +363,12 @@ final class JwtVerifierTest {
                 List.of(algorithms),
                 keys,
                 "user",
-                true,
+                Issuer.DeriveNames.IF_NEEDED,
                 "",
                 "scope",
                 scopes,
-                false);
+                false,
+                Issuer.UserRules.NONE);
         return new JwtVerifier(List.of(issuer), Runnable::run, nanos::get);
     }
 

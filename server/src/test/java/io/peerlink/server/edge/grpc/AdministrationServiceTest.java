@@ -66,6 +66,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.AbstractExecutorService;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -293,7 +294,7 @@ final class AdministrationServiceTest {
                 new SessionRegistry("n1", config.limits(), new Random(1)),
                 token -> CompletableFuture.completedFuture(Optional.empty()),
                 placement,
-                new Signals(proof, threads, System::currentTimeMillis),
+                new Signals(proof, threads, System::currentTimeMillis, Set.of()),
                 new ApiTokens(proof),
                 JwtIssuers.none(proof),
                 ClientLimits.of(config, proof),

@@ -30,6 +30,11 @@ final class ErrorMapperTest {
                         .replace("EDIT_TOO_LARGE", "BODY_TOO_LARGE")
                         .replaceFirst("^BAD_(TITLE|ORDER_KEY)$", "BAD_REQUEST")
                         .replace("ORDER_WITHOUT_QUEUE", "NOT_A_QUEUE")
+                        .replaceFirst("^NOT_(AN_EMOJI|A_USER)$", "BAD_REQUEST")
+                        .replaceFirst("^(PROFILE_FIXED|GRANT_NOT_TRANSFERABLE)$", "NOT_PERMITTED")
+                        .replace("ALLOWANCE_USED", "RATE_LIMITED")
+                        .replace("MANAGED_GROUPS", "GROUPS")
+                        .replace("NOT_MANAGED", "UNKNOWN_NAME")
                         .replace("ERASED", "WRONG_KEY")
                         .replace("OTHER_SUBJECT", "BAD_TOKEN"));
         assertThat(error.getMessage()).isNotBlank();

@@ -41,6 +41,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -91,7 +92,7 @@ public abstract class EdgeFixture {
             new SessionRegistry("n1", config.limits(), new Random(1)),
             token -> CompletableFuture.completedFuture(Optional.empty()),
             new Placement(),
-            new Signals(new NoReads(), Runnable::run, batcher::clockMs),
+            new Signals(new NoReads(), Runnable::run, batcher::clockMs, Set.of()),
             new ApiTokens(registered),
             JwtIssuers.none(registered),
             new ClientLimits(

@@ -21,6 +21,7 @@ import io.peerlink.statemachine.engine.StateMachine;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
@@ -56,7 +57,7 @@ final class SignalsTest {
                 return query.apply(machine.view());
             }
         };
-        signals = new Signals(reads, Runnable::run, () -> clockMs);
+        signals = new Signals(reads, Runnable::run, () -> clockMs, Set.of());
     }
 
     @BeforeEach

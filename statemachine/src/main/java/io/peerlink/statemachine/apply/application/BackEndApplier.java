@@ -6,20 +6,20 @@ import io.peerlink.state.v1.MemberRecord;
 import io.peerlink.state.v1.NameKind;
 import io.peerlink.state.v1.PeerRecord;
 import io.peerlink.state.v1.Role;
+import io.peerlink.statemachine.Formats;
 import io.peerlink.statemachine.Outcome;
 import io.peerlink.statemachine.Rejection;
+import io.peerlink.statemachine.apply.group.CreateGroupApplier;
 import io.peerlink.statemachine.apply.group.JoinGroupApplier;
-import io.peerlink.statemachine.apply.peer.ProfileApplier;
-import io.peerlink.statemachine.apply.peer.RegisterPeerApplier;
 import io.peerlink.statemachine.apply.shared.Callers;
-import io.peerlink.statemachine.apply.withdraw.ErasureApplier;
 import io.peerlink.statemachine.state.EntryState;
 import io.peerlink.statemachine.state.GroupVisibility;
+import io.peerlink.statemachine.state.Groups;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Applies an operator's grant of a back end, and the back end's operations on its issuer's users. */
+/** Applies an operator's grant of a back end, and the back end's operations on its issuer's users and groups. */
 public final class BackEndApplier {
     /** The share of the entry's scan budget that adding one member takes. */
     private static final int COST_PER_MEMBER = 25;
@@ -35,52 +35,61 @@ public final class BackEndApplier {
             return new Outcome.Refused(Rejection.UNKNOWN_NAME);
         }
         state.peers().grantBackEnd(command.getPeer(), command.getIssuer());
+        if (state.entry().reached(Formats.VERSION_0_5)) {
+            state.peers().reachChanged();
+        }
         return new Outcome.Done();
     }
 
     public Outcome apply(BackEndCommand command) {
-        PeerRecord caller = state.peers().find(command.getCaller().getPeer());
+        if (!state.entry().reached(Formats.of(command))) {
+            return new Outcome.Refused(Rejection.BAD_REQUEST);
+        }
+        String backEnd = command.getCaller().getPeer();
+        PeerRecord caller = state.peers().find(backEnd);
         String issuer = caller != null && command.hasAddMembers() ? caller.getBackEndOf() : command.getIssuer();
-        Rejection refusal = Callers.backEndRefusal(state, command.getCaller(), issuer);
+        Rejection refusal = command.getByOperator() ? null : Callers.backEndRefusal(state, command.getCaller(), issuer);
         if (refusal != null) {
             return new Outcome.Refused(refusal);
         }
         return switch (command.getKindCase()) {
-            case PUT_USER -> putUser(issuer, command.getPutUser());
-            case ERASE_USER ->
-                isUser(issuer, state.peers().find(command.getEraseUser()))
-                        ? new ErasureApplier(state).erase(command.getEraseUser(), false)
-                        : new Outcome.Refused(Rejection.UNKNOWN_NAME);
-            case ADD_MEMBERS -> addMembers(command.getCaller().getPeer(), issuer, command.getAddMembers());
+            case PUT_USER ->
+                command.getPutUser().getSuspended()
+                                && command.getPutUser()
+                                        .getRegistration()
+                                        .getName()
+                                        .equals(backEnd)
+                        ? new Outcome.Refused(Rejection.NOT_YOURSELF)
+                        : new UserApplier(state).put(issuer, command.getPutUser());
+            case ERASE_USER -> new UserApplier(state).erase(issuer, command.getEraseUser());
+            case ADD_MEMBERS -> addMembers(backEnd, issuer, command.getAddMembers());
+            case PUT_GROUP -> putGroup(backEnd, issuer, command.getPutGroup());
             case KIND_NOT_SET -> new Outcome.Refused(Rejection.BAD_REQUEST);
         };
     }
 
-    private static boolean isUser(String issuer, @Nullable PeerRecord peer) {
-        return peer != null && peer.getIssuer().equals(issuer);
+    /** A repeat leaves the settings, so that it cannot undo a later change. */
+    private Outcome putGroup(String backEnd, String issuer, BackEndCommand.PutGroup command) {
+        String group = command.getGroup().getGroup();
+        if (state.scanBudgetLeft() == 0) {
+            return new Outcome.Refused(Rejection.RATE_LIMITED);
+        }
+        boolean exists = state.nameKind(group) == NameKind.GROUP && manages(issuer, group);
+        Rejection refusal =
+                exists ? null : new CreateGroupApplier(state).createManaged(issuer, backEnd, command.getGroup());
+        return refusal != null
+                ? new Outcome.Refused(refusal)
+                : new Outcome.GroupPut(
+                        !exists,
+                        add(
+                                backEnd,
+                                issuer,
+                                command.getMembers(),
+                                state.groups().roleOfJoiner(group)));
     }
 
-    private Outcome putUser(String issuer, BackEndCommand.PutUser command) {
-        String name = command.getRegistration().getName();
-        boolean created = state.nameKind(name) == NameKind.NAME_KIND_UNSPECIFIED;
-        if (created) {
-            Outcome registered = new RegisterPeerApplier(state)
-                    .apply(command.getRegistration().toBuilder()
-                            .setIssuer(issuer)
-                            .build());
-            if (registered instanceof Outcome.Refused) {
-                return registered;
-            }
-            if (command.getDerived()) {
-                state.peers().markDerived(name);
-            }
-        } else if (!isUser(issuer, state.peers().findActive(name))) {
-            return new Outcome.Refused(Rejection.NAME_TAKEN);
-        }
-        if (command.hasProfile()) {
-            new ProfileApplier(state).setProfile(name, command.getProfile());
-        }
-        return new Outcome.Registered(created);
+    private boolean manages(String issuer, String group) {
+        return Groups.findOrEmpty(state.transaction(), group).getManagedBy().equals(issuer);
     }
 
     private Outcome addMembers(String backEnd, String issuer, BackEndCommand.AddMembers command) {
@@ -95,21 +104,21 @@ public final class BackEndApplier {
         if (role == null) {
             return new Outcome.Refused(Rejection.BAD_REQUEST);
         }
-        Rejection refusal = refusal(state.groups().member(group, backEnd), role);
-        if (refusal != null) {
-            return new Outcome.Refused(refusal);
-        }
+        Rejection refusal = refusal(state.groups().rights(group, backEnd), role);
+        return refusal != null ? new Outcome.Refused(refusal) : add(backEnd, issuer, command, role);
+    }
+
+    private Outcome.MembersAdded add(String backEnd, String issuer, BackEndCommand.AddMembers command, Role role) {
+        String group = command.getJoin().getGroup();
         state.chargeScan((long) COST_PER_MEMBER * command.getPeersCount());
         state.groups().beforeManyJoins(group);
         JoinGroupApplier joins = new JoinGroupApplier(state);
         SortedMap<String, Rejection> skipped = new TreeMap<>();
         int added = 0;
         for (String peer : command.getPeersList()) {
-            // As with an invitation, a user that blocks the back end appears not to exist.
-            Rejection result =
-                    isUser(issuer, state.peers().find(peer)) && !state.peers().refuses(peer, backEnd)
-                            ? joins.add(peer, command.getJoin(), role)
-                            : Rejection.UNKNOWN_NAME;
+            Rejection result = mayAdd(backEnd, issuer, group, peer)
+                    ? joins.add(peer, command.getJoin(), role)
+                    : Rejection.UNKNOWN_NAME;
             if (result == null) {
                 added++;
             } else if (result != Rejection.ALREADY_A_MEMBER) {
@@ -117,6 +126,14 @@ public final class BackEndApplier {
             }
         }
         return new Outcome.MembersAdded(added, skipped);
+    }
+
+    /** As with an invitation, a user that blocks the back end appears not to exist. A managed group is the issuer's, so no block applies. */
+    private boolean mayAdd(String backEnd, String issuer, String group, String peer) {
+        return UserApplier.isUser(issuer, state.peers().findActive(peer))
+                && (manages(issuer, group)
+                        || (!state.peers().isBlocked(peer, backEnd)
+                                && state.userRules().isolation().permitsInvitation(group, backEnd, peer)));
     }
 
     private @Nullable Rejection refusal(@Nullable MemberRecord actor, Role role) {

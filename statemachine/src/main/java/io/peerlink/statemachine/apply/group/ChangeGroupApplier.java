@@ -11,6 +11,7 @@ import io.peerlink.statemachine.Outcome.RequestResult;
 import io.peerlink.statemachine.Rejection;
 import io.peerlink.statemachine.apply.queue.QueueApplier;
 import io.peerlink.statemachine.state.EntryState;
+import io.peerlink.statemachine.state.GroupVisibility;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -40,7 +41,7 @@ public final class ChangeGroupApplier {
             case NAME_KIND_UNSPECIFIED, DELETED_GROUP -> Rejection.UNKNOWN_NAME;
             case PEER -> Rejection.NOT_A_GROUP;
             case GROUP, QUEUE -> {
-                MemberRecord member = state.groups().member(group, caller);
+                MemberRecord member = state.groups().rights(group, caller);
                 if (member == null) {
                     yield Rejection.NOT_A_MEMBER;
                 }
@@ -48,6 +49,18 @@ public final class ChangeGroupApplier {
             }
             case UNRECOGNIZED -> throw new IllegalStateException("name " + group + " of unknown kind");
         };
+        return refusal == null ? new RequestResult.Done(group, state.clockMs()) : new RequestResult.Refused(refusal);
+    }
+
+    /** Changes a managed group with its back end's rights. An operator is not a peer, so it cannot invite. */
+    public RequestResult applyAsOperator(ChangeGroup request) {
+        String group = request.getGroup();
+        if (state.nameKind(group) != NameKind.GROUP || !state.groups().isManaged(group)) {
+            return new RequestResult.Refused(Rejection.NOT_MANAGED);
+        }
+        Rejection refusal = request.hasInvite() || request.getSetRole().getHandOver()
+                ? Rejection.BAD_REQUEST
+                : change("", GroupVisibility.MANAGER, request);
         return refusal == null ? new RequestResult.Done(group, state.clockMs()) : new RequestResult.Refused(refusal);
     }
 
@@ -94,7 +107,8 @@ public final class ChangeGroupApplier {
         if (state.groups().isBanned(group, peer)) {
             return Rejection.BANNED;
         }
-        if (state.peers().refuses(peer, caller)) {
+        if (state.peers().refuses(peer, caller)
+                || !state.userRules().isolation().permitsInvitation(group, caller, peer)) {
             return Rejection.UNKNOWN_NAME;
         }
         if (state.groups().member(group, peer) != null) {
@@ -192,6 +206,9 @@ public final class ChangeGroupApplier {
         boolean owner = actor.getRole() == Role.ROLE_OWNER;
         if (!owner && (!canManage(actor, member) || rank(role) >= rank(actor) || wanted.getHandOver())) {
             return Rejection.ROLE_TOO_LOW;
+        }
+        if (wanted.getHandOver() && GroupVisibility.manages(state.transaction(), group, caller)) {
+            return Rejection.GRANT_NOT_TRANSFERABLE;
         }
         if (wanted.getHandOver() && peer.equals(caller)) {
             return Rejection.NOT_YOURSELF;

@@ -11,8 +11,9 @@ import io.peerlink.statemachine.Rejection;
 import io.peerlink.statemachine.apply.queue.QueueApplier;
 import io.peerlink.statemachine.apply.shared.Names;
 import io.peerlink.statemachine.state.EntryState;
+import org.jspecify.annotations.Nullable;
 
-/** Creates a group or a queue under an unused name. The creator becomes its owner and first member. */
+/** Creates a group or a queue under an unused name. The creator becomes its owner and first member, except in a managed group. */
 public final class CreateGroupApplier {
     private final EntryState state;
 
@@ -23,18 +24,45 @@ public final class CreateGroupApplier {
     public RequestResult createGroup(String peer, CreateGroup request) {
         RequestResult result = apply(peer, request, NameKind.GROUP);
         if (result instanceof RequestResult.Done && state.entry().supports(Formats.APPLICATIONS)) {
-            state.groups()
-                    .update(
-                            request.getGroup(),
-                            ChangeGroup.Update.newBuilder()
-                                    .setSharedHistory(request.getSharedHistory())
-                                    .setAnnouncements(request.getAnnouncements())
-                                    .setTitle(request.getTitle())
-                                    .setRetentionMs(request.getRetentionMs())
-                                    .build(),
-                            0);
+            applySettings(request);
         }
         return result;
+    }
+
+    /**
+     * Creates a private group without members. Returns null, or why the name is not available.
+     *
+     * @param creator empty for an operator
+     */
+    public @Nullable Rejection createManaged(String issuer, String creator, CreateGroup request) {
+        Rejection refusal = state.nameKind(request.getGroup()) == NameKind.NAME_KIND_UNSPECIFIED
+                ? nameRefusal(request)
+                : Rejection.NAME_TAKEN;
+        if (refusal == null) {
+            state.groups().createManaged(request.getGroup(), issuer, creator);
+            applySettings(request);
+        }
+        return refusal;
+    }
+
+    private void applySettings(CreateGroup request) {
+        state.groups()
+                .update(
+                        request.getGroup(),
+                        ChangeGroup.Update.newBuilder()
+                                .setSharedHistory(request.getSharedHistory())
+                                .setAnnouncements(request.getAnnouncements())
+                                .setTitle(request.getTitle())
+                                .setRetentionMs(request.getRetentionMs())
+                                .build(),
+                        0);
+    }
+
+    private @Nullable Rejection nameRefusal(CreateGroup request) {
+        if (!Names.isStorable(request.getGroup())) {
+            return Rejection.BAD_NAME;
+        }
+        return request.getReserved() && state.entry().supports(Formats.APPLICATIONS) ? Rejection.NAME_RESERVED : null;
     }
 
     public RequestResult createQueue(String peer, CreateQueue request) {
@@ -56,11 +84,9 @@ public final class CreateGroupApplier {
                 new RequestResult.Refused(
                         state.nameKind(group) == kind ? Rejection.GROUP_EXISTS : Rejection.NAME_TAKEN);
             case NAME_KIND_UNSPECIFIED -> {
-                if (!Names.isStorable(group)) {
-                    yield new RequestResult.Refused(Rejection.BAD_NAME);
-                }
-                if (request.getReserved() && state.entry().supports(Formats.APPLICATIONS)) {
-                    yield new RequestResult.Refused(Rejection.NAME_RESERVED);
+                Rejection refusal = nameRefusal(request);
+                if (refusal != null) {
+                    yield new RequestResult.Refused(refusal);
                 }
                 if (state.groups().hasReachedMembershipLimit(peer, request.getMembershipsMax())) {
                     yield new RequestResult.Refused(Rejection.TOO_MANY_GROUPS);

@@ -28,7 +28,10 @@ public final class JoinGroupApplier {
             case PEER -> new RequestResult.Refused(Rejection.NOT_A_GROUP);
             case GROUP, QUEUE -> {
                 boolean invited = state.peers().isInvited(peer, group);
-                Rejection refusal = refusal(peer, request, invited);
+                Rejection refusal = state.groups().member(group, peer) != null
+                                || state.userRules().isolation().permitsJoin(group, peer)
+                        ? refusal(peer, request, invited)
+                        : Rejection.UNKNOWN_NAME;
                 if (refusal != null) {
                     yield new RequestResult.Refused(refusal);
                 }
@@ -81,6 +84,11 @@ public final class JoinGroupApplier {
         }
         if (state.groups().hasReachedMemberLimit(group, request.getMembersMax())) {
             return Rejection.GROUP_FULL;
+        }
+        if (record != null && !record.getManagedBy().isEmpty()) {
+            return state.groups().managed().hasReachedLimit(peer, request.getManagedMembershipsMax())
+                    ? Rejection.TOO_MANY_MANAGED_GROUPS
+                    : null;
         }
         return state.groups().hasReachedMembershipLimit(peer, request.getMembershipsMax())
                 ? Rejection.TOO_MANY_GROUPS

@@ -98,10 +98,14 @@ public final class ChatApplier {
         if (state.clockMs() - run.sentAtMs() >= edit.getWindowMs()) {
             return new Outcome.Refused(Rejection.EDIT_TOO_LATE);
         }
+        if (state.userRules().allowance(peer) == 0) {
+            return throttled();
+        }
         refusal = replaceBody(message, edit);
         if (refusal != null) {
             return new Outcome.Refused(refusal);
         }
+        state.userRules().charge(peer, 1);
         new Revisions(state, conversation).changed(message.sequence(), UnaryOperator.identity());
         return new Outcome.MessageChanged(conversation, state.clockMs());
     }
@@ -154,7 +158,25 @@ public final class ChatApplier {
         if (refusal != null) {
             return new Outcome.Refused(refusal);
         }
-        return reactions.add(peer, key) ? withSameBody(message) : new Outcome.Refused(Rejection.TOO_MANY_REACTIONS);
+        if (state.userRules().of(peer).getEmojiReactions() && !react.getEmoji()) {
+            return new Outcome.Refused(Rejection.NOT_AN_EMOJI);
+        }
+        boolean isRepeat = Reactions.keysOf(state.transaction(), peer, conversation, message.sequence()).stream()
+                .anyMatch(key::matches);
+        if (!isRepeat && state.userRules().allowance(peer) == 0) {
+            return throttled();
+        }
+        if (!reactions.add(peer, key)) {
+            return new Outcome.Refused(Rejection.TOO_MANY_REACTIONS);
+        }
+        if (!isRepeat) {
+            state.userRules().charge(peer, 1);
+        }
+        return withSameBody(message);
+    }
+
+    private Outcome throttled() {
+        return new Outcome.Refused(Rejection.ALLOWANCE_USED, state.userRules().waitMs(peer));
     }
 
     /** As with a retraction, an admin can moderate a message from before it joined. */
@@ -180,7 +202,7 @@ public final class ChatApplier {
         if (!state.entry().reached(Formats.VERSION_0_5)) {
             return Rejection.BAD_REQUEST;
         }
-        MemberRecord member = state.groups().member(conversation, peer);
+        MemberRecord member = state.groups().rights(conversation, peer);
         if (member == null) {
             return Conversations.isDirect(conversation) ? Rejection.NOT_A_GROUP : Rejection.NOT_A_MEMBER;
         }
@@ -203,8 +225,8 @@ public final class ChatApplier {
         if (other.isPresent()) {
             return Callers.directRefusal(state, command.getConfinedIssuersList(), peer, other.get());
         }
-        MemberRecord member = state.groups().member(conversation, peer);
-        if (member == null) {
+        MemberRecord member = state.groups().rights(conversation, peer);
+        if (member == null || state.nameKind(conversation) == NameKind.DELETED_GROUP) {
             return Rejection.NOT_A_MEMBER;
         }
         boolean reactsToAnnouncement =

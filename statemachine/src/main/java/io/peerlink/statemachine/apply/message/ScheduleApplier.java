@@ -71,7 +71,10 @@ public final class ScheduleApplier {
             state.schedules().listInQueue(sender, id);
         }
         GroupRecord group = kind == NameKind.GROUP ? state.groups().find(conversation) : null;
-        return new RequestResult.Scheduled(conversation, id, dueAtMs, group == null ? 1 : group.getMemberCount() - 1);
+        int recipients = group == null
+                ? 1
+                : group.getMemberCount() - (state.groups().member(conversation, sender) == null ? 0 : 1);
+        return new RequestResult.Scheduled(conversation, id, dueAtMs, recipients);
     }
 
     private @Nullable Rejection quotaRefusal(String sender, Schedule limits) {

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Fails the pending schedules of a revoked token and its descendants, or of a name that was locked or reassigned. The command takes the first step, and ticks take
+ * Fails the pending schedules of a revoked token and its descendants, or of a name that was locked, reassigned or suspended. The command takes the first step, and ticks take
  * the rest. Until the last step, a row in REVOCATIONS prevents the release of the remaining schedules.
  */
 public final class ScheduleRevocation {

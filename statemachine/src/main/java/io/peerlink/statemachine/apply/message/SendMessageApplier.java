@@ -14,8 +14,10 @@ import io.peerlink.statemachine.apply.queue.JobLifecycle;
 import io.peerlink.statemachine.apply.queue.QueueApplier;
 import io.peerlink.statemachine.apply.shared.Callers;
 import io.peerlink.statemachine.state.EntryState;
+import io.peerlink.statemachine.state.FormerMembers;
 import io.peerlink.statemachine.state.GroupVisibility;
 import io.peerlink.statemachine.state.InboxShares;
+import io.peerlink.statemachine.state.Interval;
 import io.peerlink.statemachine.state.OpenConversation;
 import io.peerlink.statemachine.state.OpenInbox;
 import io.peerlink.statemachine.state.OpenInbox.Accounting;
@@ -59,9 +61,22 @@ public final class SendMessageApplier {
             OpenConversation conversation,
             List<OpenInbox> inboxes,
             @Nullable OpenQueue queue,
-            boolean hidesRecipients) {
+            boolean hidesRecipients,
+            Kind kind) {
+        enum Kind {
+            DIRECT,
+            /** A group or a queue. */
+            GROUP,
+            MANAGED_BY_MEMBER,
+            MANAGED_FROM_OUTSIDE
+        }
+
         boolean isDirect() {
-            return Conversations.isDirect(conversation.conversation());
+            return kind == Kind.DIRECT;
+        }
+
+        int recipients() {
+            return inboxes.size() - (kind == Kind.DIRECT || kind == Kind.MANAGED_FROM_OUTSIDE ? 0 : 1);
         }
     }
 
@@ -132,12 +147,14 @@ public final class SendMessageApplier {
         }
         if (direct) {
             indexReply(route, request, sequence, bodies.size());
+        } else if (route.kind() != Route.Kind.GROUP) {
+            state.groups().managed().gotMessage(conversation, route.inboxes());
         }
-        return new RequestResult.Sent(
-                conversation.conversation(),
-                sequence,
-                state.clockMs(),
-                route.inboxes().size() - (direct ? 0 : 1));
+        if (route.kind() == Route.Kind.MANAGED_FROM_OUTSIDE) {
+            FormerMembers.addSender(
+                    state.transaction(), route.to(), sender, new Interval(sequence, conversation.lastSequence()));
+        }
+        return new RequestResult.Sent(conversation.conversation(), sequence, state.clockMs(), route.recipients());
     }
 
     @Nullable Rejection fanOutRefusal() {
@@ -209,7 +226,7 @@ public final class SendMessageApplier {
         return switch (kind) {
             case PEER -> Callers.directRefusal(state, request.getConfinedIssuersList(), sender, to);
             case GROUP, QUEUE -> {
-                MemberRecord member = state.groups().member(to, sender);
+                MemberRecord member = state.groups().rights(to, sender);
                 if (member == null) {
                     yield Rejection.NOT_A_MEMBER;
                 }
@@ -284,7 +301,8 @@ public final class SendMessageApplier {
                         state.messages().of(Conversations.direct(sender, to)),
                         List.of(state.inboxes().of(to)),
                         null,
-                        false);
+                        false,
+                        Route.Kind.DIRECT);
             case GROUP ->
                 new Route(
                         sender,
@@ -292,7 +310,8 @@ public final class SendMessageApplier {
                         state.messages().of(to),
                         inboxesOfMembers(to),
                         null,
-                        GroupVisibility.hidesMembers(state.transaction(), to, sender));
+                        GroupVisibility.hidesMembers(state.transaction(), to, sender),
+                        kindOfGroup(sender, to));
             case QUEUE ->
                 new Route(
                         sender,
@@ -300,9 +319,19 @@ public final class SendMessageApplier {
                         state.messages().of(to),
                         List.of(),
                         state.queues().of(to),
-                        false);
+                        false,
+                        Route.Kind.GROUP);
             case NAME_KIND_UNSPECIFIED, DELETED_GROUP, UNRECOGNIZED ->
                 throw new IllegalStateException("no route to " + to);
         };
+    }
+
+    private Route.Kind kindOfGroup(String sender, String group) {
+        if (!state.groups().isManaged(group)) {
+            return Route.Kind.GROUP;
+        }
+        return state.groups().member(group, sender) == null
+                ? Route.Kind.MANAGED_FROM_OUTSIDE
+                : Route.Kind.MANAGED_BY_MEMBER;
     }
 }

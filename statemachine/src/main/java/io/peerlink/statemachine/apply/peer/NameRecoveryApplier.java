@@ -56,6 +56,9 @@ public final class NameRecoveryApplier {
             return new Outcome.Refused(unused ? Rejection.UNKNOWN_NAME : Rejection.NOT_A_PEER);
         }
         state.invites().remove(state.peers().assign(name, command.getIssuer(), command.getSubject()));
+        if (state.entry().reached(Formats.VERSION_0_5)) {
+            state.peers().reachChanged();
+        }
         new ScheduleRevocation(state).ofName(name);
         state.report(Effect.AccessEnded.ofPeer(name, 0, Rejection.WRONG_KEY));
         return new Outcome.AccessChanged(state.clockMs());

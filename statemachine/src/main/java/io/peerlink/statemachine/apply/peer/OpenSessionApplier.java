@@ -37,6 +37,9 @@ public final class OpenSessionApplier {
             // A peer that is locked, or that registered with a token or a JWT, has no key.
             return new Outcome.Refused(Rejection.WRONG_KEY);
         }
+        if (peer.getSuspended()) {
+            return new Outcome.Refused(Rejection.SUSPENDED);
+        }
         SessionLedger ledger;
         if (command.getResumeIncarnation() == 0) {
             long incarnation = peer.getLastIncarnation() + 1;

@@ -39,6 +39,15 @@ public final class Callers {
 
     /** Returns why the caller may no longer act, or null if it may. */
     public static @Nullable Rejection refusal(EntryState state, Caller caller) {
+        Rejection refusal = credentialRefusal(state, caller);
+        return refusal == null
+                        && Peers.findOrEmpty(state.transaction(), caller.getPeer())
+                                .getSuspended()
+                ? Rejection.SUSPENDED
+                : refusal;
+    }
+
+    private static @Nullable Rejection credentialRefusal(EntryState state, Caller caller) {
         if (caller.hasJwt()) {
             return isValid(state, caller.getPeer(), caller.getJwt()) ? null : Rejection.BAD_TOKEN;
         }
@@ -66,10 +75,10 @@ public final class Callers {
         return replaced || peer.getPublicKey().isEmpty() ? Rejection.WRONG_KEY : null;
     }
 
-    /** Returns why the sender may not write to this peer, or null if it may. A blocked sender gets the error for an unknown name. */
+    /** Returns why the sender may not write to this peer, or null if it may. A blocked or isolated sender gets the error for an unknown name. */
     public static @Nullable Rejection directRefusal(
             EntryState state, List<String> confinedIssuers, String sender, String to) {
-        if (state.peers().refuses(to, sender)) {
+        if (state.peers().refuses(to, sender) || state.userRules().isolation().separates(sender, to)) {
             return Rejection.UNKNOWN_NAME;
         }
         return state.entry().reached(Formats.VERSION_0_4)

@@ -20,6 +20,7 @@ import io.peerlink.statemachine.state.FailureReasons;
 import io.peerlink.statemachine.state.InboxRows;
 import io.peerlink.statemachine.state.Interval;
 import io.peerlink.statemachine.state.OpenInbox;
+import io.peerlink.statemachine.state.Peers;
 import io.peerlink.statemachine.state.Reactions;
 import io.peerlink.statemachine.state.Tables;
 import io.peerlink.statemachine.state.UndeliveredRanges;
@@ -35,6 +36,7 @@ import java.util.Optional;
 /** The steps of an erasure that concern the peer's own rows. Each method takes one step, and returns true once nothing is left. */
 final class AccountErasure {
     private static final int ROWS_PER_STEP = 100;
+    private static final int ROWS_PER_LEAVE = 10;
     private static final FailureRecord ERASED = FailureRecord.newBuilder()
             .setReason(FailureReasons.RECIPIENT_ERASED)
             .build();
@@ -111,8 +113,12 @@ final class AccountErasure {
         return rows.isEmpty();
     }
 
-    /** Ends one membership, or else some invitations and blocks. */
-    boolean endRelations() {
+    /** Ends some memberships, or else some invitations and blocks. */
+    boolean endRelations(ErasureRecord.Builder erasure) {
+        if (Peers.findOrEmpty(state.transaction(), peer).getManagedGroups() > 0) {
+            leaveManagedGroups(erasure);
+            return false;
+        }
         List<String> groups = secondNames(Tables.MEMBERSHIPS, 1);
         if (!groups.isEmpty()) {
             leave(groups.get(0));
@@ -128,6 +134,18 @@ final class AccountErasure {
         List<String> blocked = secondNames(Tables.BLOCKS, ROWS_PER_STEP);
         blocked.forEach(other -> state.peers().setBlocked(peer, other, false));
         return invitations.isEmpty() && blocked.isEmpty();
+    }
+
+    /** Continues after the last group that the previous step left, so that no step scans tombstones. */
+    private void leaveManagedGroups(ErasureRecord.Builder erasure) {
+        byte[] from =
+                erasure.getResumeAt().isEmpty() ? prefix : erasure.getResumeAt().toByteArray();
+        for (var row : state.transaction()
+                .page(Tables.MANAGED_MEMBERSHIPS, from, KeyCodec.endOf(prefix), ROWS_PER_STEP / ROWS_PER_LEAVE)) {
+            leave(KeyCodec.nameAt(row.key(), prefix.length));
+            erasure.setResumeAt(ByteString.copyFrom(row.key()));
+        }
+        budget.charge(ROWS_PER_STEP);
     }
 
     private <V extends MessageLite> List<String> secondNames(Table<V> table, int max) {

@@ -102,7 +102,7 @@ public final class ErasureApplier {
         boolean finished = switch (erasure.getPhase()) {
             case ERASING_LEASES -> account.revokeLeases(erasure);
             case ERASING_SCHEDULES -> account.deleteSchedules(erasure);
-            case ERASING_RELATIONS -> account.endRelations();
+            case ERASING_RELATIONS -> account.endRelations(erasure);
             case ERASING_INBOX -> account.failInbox();
             case ERASING_DIRECT_MESSAGES -> messages.deleteDirect();
             case ERASING_GROUP_MESSAGES -> messages.retractInGroups();

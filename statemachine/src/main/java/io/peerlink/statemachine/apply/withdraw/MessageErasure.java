@@ -163,10 +163,17 @@ final class MessageErasure {
     }
 
     private void retractIn(String group) {
-        Interval lastMembership = Entitlements.latest(state.transaction(), group, peer, Interval.OPEN);
-        Interval all = new Interval(1, lastMembership == null ? 0 : lastMembership.last());
+        // A back end's messages in a managed group lie in no membership.
+        FormerMemberRecord former =
+                state.groups().isManaged(group) ? FormerMembers.find(state.transaction(), group, peer) : null;
+        Interval last = former != null
+                ? FormerMembers.membership(former)
+                : Entitlements.latest(state.transaction(), group, peer, Interval.OPEN);
+        Interval all = new Interval(1, last == null ? 0 : last.last());
         Interval[] membership = {new Interval(all.last() + 1, all.last())};
-        if (erasure.getSequence() <= all.last()) {
+        if (former != null) {
+            membership[0] = FormerMembers.membership(former).clip(erasure.getSequence(), Interval.OPEN);
+        } else if (erasure.getSequence() <= all.last()) {
             Entitlements.walk(
                     state.transaction(), group, peer, all.clip(erasure.getSequence(), Interval.OPEN), part -> {
                         membership[0] = part;

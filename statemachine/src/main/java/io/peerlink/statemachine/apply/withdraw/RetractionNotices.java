@@ -101,7 +101,9 @@ final class RetractionNotices {
             if ((member != null
                             && GroupVisibility.mayHaveSeen(
                                     group, new Interval(member.getAfterSequence() + 1, Interval.OPEN), sent))
-                    || (former != null && GroupVisibility.mayHaveSeen(group, FormerMembers.membership(former), sent))) {
+                    || (former != null
+                            && !former.getNeverMember()
+                            && GroupVisibility.mayHaveSeen(group, FormerMembers.membership(former), sent))) {
                 notify(peer, new Interval(1, sent.last()));
             }
         }

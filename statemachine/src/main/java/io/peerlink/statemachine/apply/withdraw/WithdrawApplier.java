@@ -56,10 +56,13 @@ public final class WithdrawApplier {
         String conversation = command.getConversation();
         boolean isJob = state.queues().find(conversation) != null;
         if (!command.getOperator().isEmpty()) {
-            return isJob && !command.getRetract() ? null : Rejection.NOT_A_QUEUE;
+            if (command.getRetract()) {
+                return state.groups().isManaged(conversation) ? null : Rejection.NOT_MANAGED;
+            }
+            return isJob ? null : Rejection.NOT_A_QUEUE;
         }
         String caller = command.getCaller().getPeer();
-        MemberRecord member = state.groups().member(conversation, caller);
+        MemberRecord member = state.groups().rights(conversation, caller);
         boolean isSender = caller.equals(sender);
         boolean isAdmin = GroupVisibility.isAdmin(member);
         if (isSender || isAdmin) {

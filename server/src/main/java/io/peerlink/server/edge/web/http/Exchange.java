@@ -156,6 +156,11 @@ public final class Exchange {
         return bearerToken;
     }
 
+    /** Returns true if the request has an operator's token, or none as in development mode. The core verifies it. */
+    public boolean isOperator() {
+        return bearerToken.isEmpty() || bearerToken.startsWith("plo_");
+    }
+
     /** Uses a credential that did not come in the {@code Authorization} header. */
     public void useToken(String token) {
         bearerToken = token;

@@ -81,6 +81,9 @@ public final class Problem extends RuntimeException {
         document.addProperty("code", error.getCode().name());
         document.addProperty("hint", error.getHint());
         document.addProperty("retryable", error.getRetryable());
+        if (error.getRetryAfterMs() > 0) {
+            document.addProperty("retry_after_ms", error.getRetryAfterMs());
+        }
         members.asMap().forEach(document::add);
         return document;
     }

@@ -139,7 +139,10 @@ final class RequestCycle {
         }
         String token = AuthorizationHeader.token(
                 Exchange.header(request, "Authorization").orElse(""));
-        if (route.access() == Route.Access.PEER) {
+        if (route.access() == Route.Access.PEER
+                || (route.access() == Route.Access.PEER_OR_OPERATOR
+                        && !Exchange.mayAdministerWithoutToken(
+                                services.context().config(), request))) {
             Exchange.requireToken(token);
         } else if (route.access() == Route.Access.OPERATOR
                 && token.isEmpty()
@@ -240,7 +243,8 @@ final class RequestCycle {
                 ended.complete(null);
                 services.observer().responded(label, reply.status(), System.nanoTime() - startNanos);
             } else {
-                if (route.access() == Route.Access.OPERATOR) {
+                if (route.access() == Route.Access.OPERATOR
+                        || (route.access() == Route.Access.PEER_OR_OPERATOR && started.isOperator())) {
                     connection.authenticated(OPERATORS);
                 }
                 respond(reply.status(), "application/json", reply.json());
@@ -269,7 +273,8 @@ final class RequestCycle {
             response.putHeader("WWW-Authenticate", "Bearer");
         }
         if (problem.error().getRetryable()) {
-            response.putHeader("Retry-After", "1");
+            response.putHeader(
+                    "Retry-After", String.valueOf(Math.max(1, (problem.error().getRetryAfterMs() + 999) / 1_000)));
         }
         respond(problem.status(), "application/problem+json", problem.toJson().toString());
     }

@@ -30,7 +30,9 @@ public record Route(
         /** No credential is required, or the handler checks it. */
         PUBLIC,
         PEER,
-        OPERATOR
+        OPERATOR,
+        /** The handler chooses its call by {@link Exchange#isOperator}. */
+        PEER_OR_OPERATOR
     }
 
     /** Creates a route for peers, without parameters. {@code operation} is the method and the path, as in {@code GET /v1/me}. */

@@ -10,6 +10,7 @@ import io.peerlink.server.edge.web.routes.account.ErasureRoutes;
 import io.peerlink.server.edge.web.routes.chat.ChatRoutes;
 import io.peerlink.server.edge.web.routes.chat.TimelineRoutes;
 import io.peerlink.server.edge.web.routes.group.GroupRoutes;
+import io.peerlink.server.edge.web.routes.group.ManagedGroupRoutes;
 import io.peerlink.server.edge.web.routes.group.MembershipRoutes;
 import io.peerlink.server.edge.web.routes.message.InboxRoutes;
 import io.peerlink.server.edge.web.routes.message.MessageRoutes;
@@ -57,6 +58,8 @@ public final class Routes {
                         JobRoutes.all(),
                         GroupRoutes.all(),
                         MembershipRoutes.of("group"),
+                        MembershipRoutes.ofOperators(),
+                        ManagedGroupRoutes.all(),
                         BackEndRoutes.all(),
                         WebhookRoutes.all(),
                         DirectoryRoutes.all(),

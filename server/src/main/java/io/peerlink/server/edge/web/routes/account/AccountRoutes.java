@@ -31,7 +31,7 @@ import java.util.concurrent.CompletableFuture;
 /** The routes for registration, tokens, keys and the block list. */
 public final class AccountRoutes {
     private static final String SCOPE_PREFIX = "SCOPE_";
-    private static final List<String> SCOPES = List.of("send", "receive", "manage", "self");
+    private static final List<String> SCOPES = List.of("send", "receive", "manage", "self", "interact");
 
     private AccountRoutes() {}
 

@@ -9,6 +9,7 @@ import io.peerlink.protocol.v1.ListInvitationsRequest;
 import io.peerlink.protocol.v1.ListPublicGroupsRequest;
 import io.peerlink.protocol.v1.SubmitRequest;
 import io.peerlink.protocol.v1.UpdateGroupRequest;
+import io.peerlink.server.edge.api.Operation;
 import io.peerlink.server.edge.api.Operations;
 import io.peerlink.server.edge.web.http.Exchange;
 import io.peerlink.server.edge.web.http.JsonFields;
@@ -32,7 +33,7 @@ public final class GroupRoutes {
                                 exchange -> exchange.query().flag("public") ? listPublic(exchange) : list(exchange))
                         .withQuery("after", "limit", "public"),
                 Route.of("GET /v1/groups/{group}", GroupRoutes::get),
-                Route.of("PATCH /v1/groups/{group}", GroupRoutes::update)
+                Route.of("PATCH /v1/groups/{group}", exchange -> update(exchange, Operations.UPDATE_GROUP))
                         .withFields("private", "history", "announcements", "title", "retention"),
                 Route.of("POST /v1/groups", GroupRoutes::create)
                         .withFields("name", "private", "history", "announcements", "title", "retention"),
@@ -62,7 +63,7 @@ public final class GroupRoutes {
                 .or(() -> fields.duration("retention").map(SendRequest::ttlMs));
     }
 
-    private static Optional<Boolean> sharedHistory(Exchange exchange) {
+    static Optional<Boolean> sharedHistory(Exchange exchange) {
         return exchange.fields()
                 .optionalText("history")
                 .map(text -> Parameters.parseChoice("history", text, List.of("joined", "shared"))
@@ -78,15 +79,14 @@ public final class GroupRoutes {
                 .thenApply(info -> Reply.ok(group(info)));
     }
 
-    private static CompletableFuture<Reply> update(Exchange exchange) {
+    static CompletableFuture<Reply> update(Exchange exchange, Operation<UpdateGroupRequest, GroupInfo> operation) {
         UpdateGroupRequest.Builder request = UpdateGroupRequest.newBuilder().setGroup(exchange.path("group"));
         exchange.fields().optionalFlag("private").ifPresent(request::setPrivate);
         exchange.fields().optionalFlag("announcements").ifPresent(request::setAnnouncements);
         sharedHistory(exchange).ifPresent(request::setSharedHistory);
         exchange.fields().optionalText("title").ifPresent(request::setTitle);
         retentionMs(exchange.fields()).ifPresent(request::setRetentionMs);
-        return exchange.callIdempotent(Operations.UPDATE_GROUP, request::build)
-                .thenApply(info -> Reply.ok(group(info)));
+        return exchange.callIdempotent(operation, request::build).thenApply(info -> Reply.ok(group(info)));
     }
 
     private static CompletableFuture<Reply> listPublic(Exchange exchange) {
@@ -99,7 +99,7 @@ public final class GroupRoutes {
                         Json.page("groups", Json.array(page.getGroupsList(), GroupRoutes::group), page.getCursor())));
     }
 
-    private static JsonObject group(GroupInfo info) {
+    static JsonObject group(GroupInfo info) {
         return Json.object(
                 "group",
                 info.getGroup(),
@@ -118,7 +118,9 @@ public final class GroupRoutes {
                 "title",
                 info.getTitle(),
                 "retention_ms",
-                info.getRetentionMs());
+                info.getRetentionMs(),
+                "managed_by",
+                Json.orNull(info.getManagedBy()));
     }
 
     private static CompletableFuture<Reply> list(Exchange exchange) {

@@ -23,25 +23,36 @@ import io.peerlink.statemachine.Rejection;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 
 /** The routes for members, invitations, bans and deletion, which groups and queues have in common. */
 public final class MembershipRoutes {
     private static final List<String> ROLES = List.of("reader", "member", "admin", "owner");
 
     private final String kind;
+    private final boolean forOperators;
 
-    private MembershipRoutes(String kind) {
+    private MembershipRoutes(String kind, boolean forOperators) {
         this.kind = kind;
+        this.forOperators = forOperators;
     }
 
     /** Returns the routes below {@code /v1/groups/{group}} or {@code /v1/queues/{queue}}, for the kind "group" or "queue". */
     public static List<Route> of(String kind) {
-        List<Route> routes = new MembershipRoutes(kind).all();
+        List<Route> routes = new MembershipRoutes(kind, false).ofPeers();
         return kind.equals("queue")
                 ? routes.stream()
                         .map(route -> route.after(MembershipRoutes::requireNoGroup))
                         .toList()
                 : routes;
+    }
+
+    /** Returns the routes below {@code /v1/cluster/groups/{group}}, with which an operator administers a managed group. */
+    public static List<Route> ofOperators() {
+        MembershipRoutes routes = new MembershipRoutes("group", true);
+        return routes.administration("role")
+                .map(route -> route.withAccess(Route.Access.OPERATOR))
+                .toList();
     }
 
     /** The protocol's requests accept both kinds. Every other refusal is left to the request itself, such as that of a peer's name. */
@@ -60,12 +71,8 @@ public final class MembershipRoutes {
         });
     }
 
-    private List<Route> all() {
-        return List.of(
-                Route.of(
-                        operation("DELETE", ""),
-                        exchange -> change(
-                                exchange, ChangeGroup.newBuilder().setDelete(ChangeGroup.Delete.getDefaultInstance()))),
+    private List<Route> ofPeers() {
+        Stream<Route> own = Stream.of(
                 Route.of(
                         operation("POST", "/join"),
                         exchange -> MessageRoutes.submit(
@@ -78,13 +85,22 @@ public final class MembershipRoutes {
                                 exchange,
                                 Request.newBuilder()
                                         .setLeaveGroup(LeaveGroup.newBuilder().setGroup(exchange.path(kind))))),
-                Route.of(operation("GET", "/members"), this::members).withQuery("after", "limit"),
-                Route.of(operation("PUT", "/members/{peer}"), this::setRole).withFields("role", "hand_over"),
-                Route.of(operation("DELETE", "/members/{peer}"), exchange -> remove(exchange, false)),
                 Route.of(
                         operation("PUT", "/invitations/{peer}"),
-                        exchange ->
-                                change(exchange, forPeer(exchange).setInvite(ChangeGroup.Invite.getDefaultInstance()))),
+                        exchange -> change(
+                                exchange, forPeer(exchange).setInvite(ChangeGroup.Invite.getDefaultInstance()))));
+        return Stream.concat(own, administration("role", "hand_over")).toList();
+    }
+
+    private Stream<Route> administration(String... fieldsOfRole) {
+        return Stream.of(
+                Route.of(
+                        operation("DELETE", ""),
+                        exchange -> change(
+                                exchange, ChangeGroup.newBuilder().setDelete(ChangeGroup.Delete.getDefaultInstance()))),
+                Route.of(operation("GET", "/members"), this::members).withQuery("after", "limit"),
+                Route.of(operation("PUT", "/members/{peer}"), this::setRole).withFields(fieldsOfRole),
+                Route.of(operation("DELETE", "/members/{peer}"), exchange -> remove(exchange, false)),
                 Route.of(operation("PUT", "/bans/{peer}"), exchange -> remove(exchange, true)),
                 Route.of(
                         operation("DELETE", "/bans/{peer}"),
@@ -93,7 +109,7 @@ public final class MembershipRoutes {
     }
 
     private String operation(String method, String subpath) {
-        return method + " /v1/" + kind + "s/{" + kind + "}" + subpath;
+        return method + (forOperators ? " /v1/cluster/" : " /v1/") + kind + "s/{" + kind + "}" + subpath;
     }
 
     public static GroupRole role(String text) {
@@ -120,8 +136,10 @@ public final class MembershipRoutes {
     }
 
     private CompletableFuture<Reply> change(Exchange exchange, ChangeGroup.Builder change) {
-        return MessageRoutes.submit(
-                exchange, Request.newBuilder().setChangeGroup(change.setGroup(exchange.path(kind))));
+        change.setGroup(exchange.path(kind));
+        return forOperators
+                ? exchange.call(Operations.CHANGE_ANY_GROUP, change.build()).thenApply(done -> Reply.NO_CONTENT)
+                : MessageRoutes.submit(exchange, Request.newBuilder().setChangeGroup(change));
     }
 
     private CompletableFuture<Reply> members(Exchange exchange) {
@@ -130,7 +148,7 @@ public final class MembershipRoutes {
                 .setAfterPeer(exchange.query().text("after").orElse(""))
                 .setPageSize(exchange.query().pageSize())
                 .build();
-        return exchange.call(Operations.LIST_MEMBERS, request)
+        return exchange.call(forOperators ? Operations.LIST_ANY_MEMBERS : Operations.LIST_MEMBERS, request)
                 .thenApply(page -> Reply.ok(Json.object(
                         "members",
                         Json.array(page.getMembersList(), MembershipRoutes::member),

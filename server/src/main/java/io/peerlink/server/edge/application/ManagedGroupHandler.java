@@ -1,0 +1,177 @@
+package io.peerlink.server.edge.application;
+
+import com.google.protobuf.ByteString;
+import io.peerlink.log.v1.BackEndCommand;
+import io.peerlink.log.v1.Command;
+import io.peerlink.protocol.v1.AddMembersRequest;
+import io.peerlink.protocol.v1.AddMembersResponse;
+import io.peerlink.protocol.v1.ChangeGroup;
+import io.peerlink.protocol.v1.Done;
+import io.peerlink.protocol.v1.GroupInfo;
+import io.peerlink.protocol.v1.ListManagedGroupsRequest;
+import io.peerlink.protocol.v1.ListManagedGroupsResponse;
+import io.peerlink.protocol.v1.ListMembersRequest;
+import io.peerlink.protocol.v1.ListMembersResponse;
+import io.peerlink.protocol.v1.PutGroupRequest;
+import io.peerlink.protocol.v1.PutGroupResponse;
+import io.peerlink.protocol.v1.SkippedPeer;
+import io.peerlink.protocol.v1.UpdateGroupRequest;
+import io.peerlink.server.config.Issuer;
+import io.peerlink.server.config.ServerConfig;
+import io.peerlink.server.edge.auth.Principal;
+import io.peerlink.server.edge.protocol.ApplicationMapper;
+import io.peerlink.server.edge.protocol.CommandFuture;
+import io.peerlink.server.edge.protocol.ErrorMapper;
+import io.peerlink.server.edge.protocol.Names;
+import io.peerlink.server.edge.protocol.RouterException;
+import io.peerlink.server.edge.query.PageCursors;
+import io.peerlink.server.edge.query.Pages;
+import io.peerlink.server.edge.query.PeerQueries;
+import io.peerlink.server.edge.session.WritePath;
+import io.peerlink.server.raft.LinearizableReads;
+import io.peerlink.server.submit.CommandBatcher;
+import io.peerlink.statemachine.GroupView;
+import io.peerlink.statemachine.Outcome;
+import io.peerlink.statemachine.Rejection;
+import io.peerlink.statemachine.StateView;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Serves the requests of back ends and operators about an issuer's groups. Every method throws, or fails with, {@link RouterException}. Thread-safe. */
+public final class ManagedGroupHandler {
+    private static final Pattern POSITION = Pattern.compile("([^ \\x00]+) ([a-z0-9._-]{1,64})");
+
+    private final ServerConfig config;
+    private final WritePath writes;
+    private final LinearizableReads reads;
+    private final Executor work;
+
+    public ManagedGroupHandler(ServerConfig config, WritePath writes, LinearizableReads reads, Executor work) {
+        this.config = config;
+        this.writes = writes;
+        this.reads = reads;
+        this.work = work;
+    }
+
+    public CompletableFuture<PutGroupResponse> put(Manager manager, PutGroupRequest request) {
+        Issuer issuer = manager.issuer(config, request.getIssuer());
+        String group = Names.require(request.getGroup());
+        ApplicationMapper.requireFewNames(request.getMembersCount());
+        writes.mapper().chat().requireValid(request.getTitle(), request.getRetentionMs());
+        manager.admit(writes, request.getMembersCount());
+        Map<String, String> subjects = new LinkedHashMap<>();
+        request.getMembersList()
+                .forEach(subject ->
+                        subjects.put(reads.read(view -> BackEndHandler.name(view, issuer, subject)), subject));
+        return manager.submit(
+                        writes,
+                        ApplicationMapper.putGroup(config, issuer, group, subjects.keySet(), request),
+                        Outcome.GroupPut.class)
+                .thenComposeAsync(
+                        put -> current(manager.name(), group)
+                                .thenApply(info -> PutGroupResponse.newBuilder()
+                                        .setGroup(info)
+                                        .setCreated(put.created())
+                                        .setAdded(put.members().added())
+                                        .addAllSkipped(
+                                                skipped(put.members(), name -> subjects.getOrDefault(name, name)))
+                                        .build()),
+                        work);
+    }
+
+    public CompletableFuture<AddMembersResponse> addMembers(Principal caller, AddMembersRequest request) {
+        BackEndCommand.Builder command = ApplicationMapper.addMembers(request, config.limits());
+        Manager manager = Manager.of(caller);
+        manager.admit(writes, request.getPeersCount());
+        return manager.submit(writes, command, Outcome.MembersAdded.class)
+                .thenApply(result -> AddMembersResponse.newBuilder()
+                        .setAdded(result.added())
+                        .addAllSkipped(skipped(result, UnaryOperator.identity()))
+                        .build());
+    }
+
+    private List<SkippedPeer> skipped(Outcome.MembersAdded result, UnaryOperator<String> asRequested) {
+        return result.skipped().entrySet().stream()
+                .map(peer -> SkippedPeer.newBuilder()
+                        .setPeer(asRequested.apply(peer.getKey()))
+                        .setError(writes.mapper().error(peer.getValue()))
+                        .build())
+                .toList();
+    }
+
+    public ListManagedGroupsResponse list(Manager manager, StateView view, ListManagedGroupsRequest request) {
+        // An operator can also list the groups of an issuer that is no longer configured.
+        String issuer = manager.peer().isEmpty()
+                ? request.getIssuer()
+                : manager.issuer(config, request.getIssuer()).name();
+        if (manager.peer().isPresent()
+                && !view.webhooks().backEndOf(manager.name()).equals(issuer)) {
+            throw new RouterException(ErrorMapper.error(Rejection.NOT_A_BACK_END));
+        }
+        Matcher after = POSITION.matcher(PageCursors.decode(request.getAfter()).toStringUtf8());
+        boolean continues = after.matches();
+        if (!continues && !request.getAfter().isEmpty()) {
+            throw PageCursors.malformed();
+        }
+        int size = Pages.size(request.getPageSize());
+        List<GroupView.Group> groups = view.groups()
+                .managedGroups(
+                        manager.name(),
+                        issuer,
+                        continues ? after.group(1) : "",
+                        continues ? after.group(2) : "",
+                        size + 1);
+        ListManagedGroupsResponse.Builder page = ListManagedGroupsResponse.newBuilder();
+        groups.stream().limit(size).forEach(group -> page.addGroups(GroupHandler.info(writes, group)));
+        if (groups.size() > size) {
+            GroupView.Group last = groups.get(size - 1);
+            page.setCursor(PageCursors.encode(ByteString.copyFromUtf8(last.managedBy() + " " + last.name())));
+        }
+        return page.build();
+    }
+
+    public static ListMembersResponse membersForOperator(StateView view, ListMembersRequest request) {
+        String group = find(view, "", Names.require(request.getGroup())).name();
+        int size = Pages.size(request.getPageSize());
+        return PeerQueries.members(
+                view, "", view.members(group, request.getAfterPeer(), size + 1).orElse(List.of()), size);
+    }
+
+    public CompletableFuture<GroupInfo> updateAsOperator(UpdateGroupRequest request) {
+        String group = Names.require(request.getGroup());
+        writes.mapper().chat().requireValid(request.getTitle(), request.getRetentionMs());
+        return change(ApplicationMapper.updateAsOperator(group, request))
+                .thenComposeAsync(done -> current("", group), work);
+    }
+
+    public CompletableFuture<Done> changeAsOperator(ChangeGroup request) {
+        return change(ApplicationMapper.changeAsOperator(request, config.limits()));
+    }
+
+    private CompletableFuture<Done> change(Command command) {
+        return CommandFuture.repeatable(Outcome.Executed.class, writes.mapper())
+                .submit(writes.batcher(), CommandBatcher.ROUTER, command)
+                .thenApply(
+                        executed -> writes.mapper().response(executed.result()).getDone());
+    }
+
+    /** The outcome of a command can arrive before the applied state shows it. */
+    private CompletableFuture<GroupInfo> current(String viewer, String group) {
+        return reads.awaitReadIndex()
+                .thenApplyAsync(
+                        proven -> reads.read(view -> GroupHandler.info(writes, find(view, viewer, group))), work);
+    }
+
+    private static GroupView.Group find(StateView view, String viewer, String name) {
+        return view.groups()
+                .group(viewer, name)
+                .filter(group -> !group.managedBy().isEmpty())
+                .orElseThrow(() -> new RouterException(ErrorMapper.error(Rejection.NOT_MANAGED)));
+    }
+}

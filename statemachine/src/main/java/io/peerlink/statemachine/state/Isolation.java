@@ -1,0 +1,83 @@
+package io.peerlink.statemachine.state;
+
+import io.peerlink.state.v1.GroupRecord;
+import io.peerlink.state.v1.InvitationRecord;
+import io.peerlink.state.v1.PeerRecord;
+import io.peerlink.statemachine.store.KeyCodec;
+import io.peerlink.statemachine.store.Rows;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * The boundaries around isolated JWT issuers. Inside one are the issuer's users, and the groups and queues that they or its back end
+ * created. The back end reaches both sides. Without an isolated issuer, no method reads a row.
+ */
+public final class Isolation {
+    private final Rows rows;
+    private final Set<String> isolated;
+
+    public Isolation(Rows rows, Set<String> isolated) {
+        this.rows = rows;
+        this.isolated = isolated;
+    }
+
+    /** Returns true if a boundary lies between the two peers. */
+    public boolean separates(String first, String second) {
+        if (isolated.isEmpty()) {
+            return false;
+        }
+        PeerRecord one = Peers.findOrEmpty(rows, first);
+        PeerRecord other = Peers.findOrEmpty(rows, second);
+        return !Peers.isBackEndOf(one, other.getIssuer())
+                && !Peers.isBackEndOf(other, one.getIssuer())
+                && differ(Peers.governingIssuer(one), Peers.governingIssuer(other));
+    }
+
+    /** Returns true if a boundary lies between the group or queue and the peer. */
+    public boolean excludes(String group, String peer) {
+        if (isolated.isEmpty()) {
+            return false;
+        }
+        PeerRecord record = Peers.findOrEmpty(rows, peer);
+        String side = sideOfGroup(group);
+        return !Peers.isBackEndOf(record, side) && differ(side, Peers.governingIssuer(record));
+    }
+
+    /** Returns true if the inviter may bring the peer into the group. Only an issuer's back end can do so across its boundary. */
+    public boolean permitsInvitation(String group, String inviter, String invitee) {
+        if (separates(inviter, invitee)) {
+            return false;
+        }
+        return !excludes(group, invitee)
+                || Stream.of(sideOfGroup(group), Peers.governingIssuer(Peers.findOrEmpty(rows, invitee)))
+                        .filter(isolated::contains)
+                        .allMatch(issuer -> Peers.isBackEndOf(Peers.findOrEmpty(rows, inviter), issuer));
+    }
+
+    /** Returns true if the peer is on the group's side, or has an invitation that may cross to it. */
+    public boolean permitsJoin(String group, String peer) {
+        if (!excludes(group, peer)) {
+            return true;
+        }
+        InvitationRecord invitation = rows.get(Tables.INVITATIONS, KeyCodec.names(peer, group));
+        return invitation != null
+                && invitation.getGeneration() == Groups.generation(rows, group)
+                && permitsInvitation(group, invitation.getBy(), peer);
+    }
+
+    /** Returns the issuer on whose side the groups of this creator lie; empty for none. */
+    static String sideOfCreator(PeerRecord creator) {
+        return creator.getBackEndOf().isEmpty() ? creator.getIssuer() : creator.getBackEndOf();
+    }
+
+    private String sideOfGroup(String group) {
+        GroupRecord record = Groups.findOrEmpty(rows, group);
+        return record.getIssuer().isEmpty()
+                ? sideOfCreator(Peers.findOrEmpty(rows, record.getCreatedBy()))
+                : record.getIssuer();
+    }
+
+    private boolean differ(String issuer, String other) {
+        return !issuer.equals(other) && (isolated.contains(issuer) || isolated.contains(other));
+    }
+}

@@ -1,0 +1,92 @@
+package io.peerlink.statemachine.state;
+
+import io.peerlink.log.v1.IssuerRules;
+import io.peerlink.state.v1.PeerRecord;
+import io.peerlink.statemachine.store.KeyCodec;
+import io.peerlink.statemachine.store.Transaction;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * The restrictions that JWT issuers put on their users during one entry. They follow the name, so they also hold for the API tokens that a
+ * user creates. Apply thread only.
+ *
+ * <p>A user's allowance of sends is a token bucket in the form of the generic cell rate algorithm, which stores one time.
+ */
+public final class UserRules {
+    private static final long MINUTE_US = 60_000_000;
+
+    private final Transaction transaction;
+    private final List<IssuerRules> issuers;
+    private final long clockUs;
+    private final Isolation isolation;
+
+    UserRules(Transaction transaction, List<IssuerRules> issuers, long clockMs) {
+        this.transaction = transaction;
+        this.issuers = issuers;
+        this.clockUs = clockMs * 1_000;
+        this.isolation = new Isolation(
+                transaction,
+                issuers.isEmpty()
+                        ? Set.of()
+                        : issuers.stream()
+                                .filter(IssuerRules::getIsolated)
+                                .map(IssuerRules::getIssuer)
+                                .collect(Collectors.toSet()));
+    }
+
+    public Isolation isolation() {
+        return isolation;
+    }
+
+    /** Returns the rules for this peer, which restrict nothing unless it is a user of one of the issuers. */
+    public IssuerRules of(String peer) {
+        String issuer = issuers.isEmpty() ? "" : Peers.governingIssuer(record(peer));
+        for (IssuerRules rules : issuers) {
+            if (!issuer.isEmpty() && rules.getIssuer().equals(issuer)) {
+                return rules;
+            }
+        }
+        return IssuerRules.getDefaultInstance();
+    }
+
+    /** Returns how many messages, schedules, edits and reactions the peer may write now. */
+    public int allowance(String peer) {
+        int perMinute = of(peer).getSendsPerMinute();
+        return perMinute <= 0
+                ? Integer.MAX_VALUE
+                : (int) Math.min(perMinute, (clockUs + MINUTE_US - fullAtUs(peer)) / costUs(perMinute));
+    }
+
+    /** Returns the time until a peer without an allowance may write again. */
+    public long waitMs(String peer) {
+        long waitUs = fullAtUs(peer) + costUs(of(peer).getSendsPerMinute()) - MINUTE_US - clockUs;
+        return (waitUs + 999) / 1_000;
+    }
+
+    /** Takes accepted writes from the peer's allowance. */
+    public void charge(String peer, int writes) {
+        int perMinute = of(peer).getSendsPerMinute();
+        if (perMinute > 0) {
+            transaction.put(
+                    Tables.PEERS,
+                    KeyCodec.name(peer),
+                    record(peer).toBuilder()
+                            .setAllowanceFullAtUs(fullAtUs(peer) + writes * costUs(perMinute))
+                            .build());
+        }
+    }
+
+    private static long costUs(int perMinute) {
+        return Math.max(1, MINUTE_US / perMinute);
+    }
+
+    private long fullAtUs(String peer) {
+        return Math.max(clockUs, record(peer).getAllowanceFullAtUs());
+    }
+
+    private PeerRecord record(String peer) {
+        return Peers.findOrEmpty(transaction, peer);
+    }
+}

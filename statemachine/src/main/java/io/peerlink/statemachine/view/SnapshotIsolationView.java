@@ -1,0 +1,45 @@
+package io.peerlink.statemachine.view;
+
+import io.peerlink.statemachine.IsolationView;
+import io.peerlink.statemachine.state.GroupVisibility;
+import io.peerlink.statemachine.state.Isolation;
+import io.peerlink.statemachine.store.ReadSnapshot;
+import io.peerlink.statemachine.store.RocksStore;
+import io.peerlink.statemachine.store.Rows;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/** Reads the boundaries of isolated issuers. Each call uses its own snapshot. Thread-safe. */
+final class SnapshotIsolationView implements IsolationView {
+    private final RocksStore store;
+    private final Set<String> isolated;
+
+    SnapshotIsolationView(RocksStore store, Set<String> isolated) {
+        this.store = store;
+        this.isolated = isolated;
+    }
+
+    @Override
+    public boolean hidesPeer(String peer, String viewer) {
+        return test(rows -> new Isolation(rows, isolated).separates(peer, viewer));
+    }
+
+    @Override
+    public boolean hidesGroup(String group, String viewer) {
+        return test(rows -> hidesGroup(rows, isolated, group, viewer));
+    }
+
+    static boolean hidesGroup(Rows rows, Set<String> isolated, String group, String viewer) {
+        return !new Isolation(rows, isolated).permitsJoin(group, viewer)
+                && GroupVisibility.rights(rows, group, viewer) == null;
+    }
+
+    private boolean test(Predicate<Rows> hidden) {
+        if (isolated.isEmpty()) {
+            return false;
+        }
+        try (ReadSnapshot rows = store.snapshot()) {
+            return hidden.test(rows);
+        }
+    }
+}
