@@ -4,7 +4,6 @@ import static io.peerlink.statemachine.Commands.send;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
-import io.peerlink.log.v1.AssignPeer;
 import io.peerlink.log.v1.Caller;
 import io.peerlink.log.v1.Command;
 import io.peerlink.log.v1.QueueCommand;
@@ -25,7 +24,8 @@ import java.util.stream.Stream;
 
 /**
  * The state for {@link InteractionTest}. The sender alice uses a token, bob receives and works, and carol owns the groups. The group "team" and
- * the queue "jobs" hold messages. The group "plan" holds none, so its name can be freed.
+ * the queue "jobs" hold messages. The group "plan" holds none, so its name can be freed. alice, bob and the suspended dave are
+ * users of the issuer "shop", whose back end api manages the group "order".
  */
 final class InteractionFixture {
     private static final long TOKEN_MS = 10_000;
@@ -57,7 +57,13 @@ final class InteractionFixture {
         TRIMMED,
         QUEUE_PURGED,
         SENDER_ERASED,
-        RECIPIENT_ERASED
+        RECIPIENT_ERASED,
+        SENDER_SUSPENDED,
+        /** After a suspension. */
+        SENDER_RESTORED,
+        RECIPIENT_SUSPENDED,
+        GRANT_ENDED,
+        BACK_END_ERASED
     }
 
     /** In the order of inspection, because the later inspections change the state. */
@@ -83,10 +89,19 @@ final class InteractionFixture {
         WEBHOOK,
         INVITATION,
         ROLE,
+        /** The number of members and of owners among them. */
+        MANAGED_GROUP,
+        /** alice's pending message in it. */
+        MANAGED_MESSAGE,
+        BACK_END_MESSAGE,
+        /** The back end's role in it. */
+        MANAGER,
+        SUSPENSION,
         /** The state once the schedule is due, as for the next two. */
         SCHEDULE,
         GROUP_SCHEDULE,
         SCHEDULED_JOB,
+        BACK_END_SCHEDULE,
         /** The result of repeating the request that created the direct schedule. */
         IDEMPOTENCY_KEY,
         /** Whether bob, who has a copy of a group message, gets a notice when its sender is erased. */
@@ -98,7 +113,7 @@ final class InteractionFixture {
     private final List<Effect> effects = new ArrayList<>();
 
     InteractionFixture(Scenario scenario) {
-        this.scenario = scenario.peers("alice", "bob", "carol");
+        this.scenario = scenario.users("shop", "alice", "bob").peers("carol", "api");
         Caller token = TokenCommands.byToken("alice", "token");
         apply(
                 scenario.next(
@@ -136,6 +151,12 @@ final class InteractionFixture {
                 ChatCommands.react("bob", DIRECT, 2, "thanks"),
                 ChatCommands.mute("bob", DIRECT, FOREVER_MS),
                 ChatCommands.mute("bob", "team", FOREVER_MS));
+        apply(
+                BackEndCommands.grant("api", "shop"),
+                BackEndCommands.putGroup("api", "shop", "order", "alice", "bob"),
+                BackEndCommands.suspend("api", "shop", "dave", true),
+                scenario.next("api", send("order", "shipped", FOREVER_MS), later("order")),
+                TokenCommands.submit(token, send("order", "pending", TTL_MS)));
     }
 
     Map<Subject, String> resultsAfter(Event event) {
@@ -167,21 +188,18 @@ final class InteractionFixture {
                 yield Stream.of();
             }
             case NAME_LOCKED -> Stream.of(Commands.lock("alice", "code", FOREVER_MS));
-            case NAME_ASSIGNED ->
-                Stream.of(Command.newBuilder()
-                        .setAssignPeer(AssignPeer.newBuilder().setPeer("alice").setIssuer("shop"))
-                        .build());
+            case NAME_ASSIGNED -> Stream.of(BackEndCommands.assign("alice", "other"));
             case NAME_FREED ->
                 Stream.of(
                         scenario.next("carol", Commands.delete("plan")),
                         Commands.freeName("plan"),
                         Commands.register("plan", Commands.key("plan")));
-            case SENDER_LEAVES -> Stream.of(inGroups("alice", Commands::leaveGroup));
-            case SENDER_BANNED -> Stream.of(inGroups("carol", group -> Commands.remove(group, "alice", true)));
-            case RECIPIENT_LEAVES -> Stream.of(inGroups("bob", Commands::leaveGroup));
-            case RECIPIENT_BANNED -> Stream.of(inGroups("carol", group -> Commands.remove(group, "bob", true)));
+            case SENDER_LEAVES -> inAllGroups("alice", "alice", Commands::leaveGroup);
+            case SENDER_BANNED -> inAllGroups("carol", "api", group -> Commands.remove(group, "alice", true));
+            case RECIPIENT_LEAVES -> inAllGroups("bob", "bob", Commands::leaveGroup);
+            case RECIPIENT_BANNED -> inAllGroups("carol", "api", group -> Commands.remove(group, "bob", true));
             case SENDER_BLOCKED -> Stream.of(scenario.next("bob", Commands.setBlocked("alice", true)));
-            case GROUP_DELETED -> Stream.of(inGroups("carol", Commands::delete));
+            case GROUP_DELETED -> inAllGroups("carol", "api", Commands::delete);
             case CANCELLED ->
                 Stream.concat(
                         withdrawals(false),
@@ -198,6 +216,12 @@ final class InteractionFixture {
                         QueueCommands.purgeWaiting("carol", "jobs", 0));
             case SENDER_ERASED -> Stream.of(OutboxCommands.eraseSelf("alice"));
             case RECIPIENT_ERASED -> Stream.of(OutboxCommands.eraseSelf("bob"));
+            case SENDER_SUSPENDED -> Stream.of(BackEndCommands.suspend("api", "shop", "alice", true));
+            case SENDER_RESTORED ->
+                Stream.of(true, false).map(state -> BackEndCommands.suspend("api", "shop", "alice", state));
+            case RECIPIENT_SUSPENDED -> Stream.of(BackEndCommands.suspend("api", "shop", "bob", true));
+            case GRANT_ENDED -> Stream.of(BackEndCommands.grant("api", ""));
+            case BACK_END_ERASED -> Stream.of(OutboxCommands.eraseSelf("api"));
         };
     }
 
@@ -223,11 +247,16 @@ final class InteractionFixture {
                         .map(webhook -> webhook.paused() ? "paused" : "active")
                         .orElse(GONE);
             case INVITATION -> view.invitationsOf("bob", Set.of(), "", 10).isEmpty() ? GONE : "open";
-            case ROLE ->
-                view.groups()
-                        .group("alice", "plan")
-                        .flatMap(GroupView.Group::membership)
-                        .map(member -> member.role().name())
+            case ROLE -> role("alice", "plan");
+            case MANAGER -> role("api", "order");
+            case MANAGED_GROUP -> managedGroup();
+            case MANAGED_MESSAGE -> stateAtBob("order");
+            case BACK_END_MESSAGE -> stored("shipped");
+            case SUSPENSION -> view.jwtOwner("dave").orElseThrow().suspended() ? "holds" : GONE;
+            case BACK_END_SCHEDULE ->
+                view.outbox()
+                        .schedule("api", 1)
+                        .map(schedule -> schedule.state().name())
                         .orElse(GONE);
             case SCHEDULE -> {
                 scenario.timeMs = DUE_MS;
@@ -244,6 +273,39 @@ final class InteractionFixture {
                         : "refused";
             case NOTICE -> noticeOfErasure();
         };
+    }
+
+    private String role(String peer, String group) {
+        return scenario.view()
+                .groups()
+                .group(peer, group)
+                .flatMap(GroupView.Group::membership)
+                .map(member -> member.role().name())
+                .orElse(GONE);
+    }
+
+    private String managedGroup() {
+        List<StateView.MemberView> members =
+                scenario.view().members("order", "", 10).orElse(List.of());
+        for (String user : List.of("alice", "bob")) {
+            assertThat(scenario
+                            .view()
+                            .chat()
+                            .conversations(user, ChatView.ListPosition.START, 10)
+                            .orElseThrow()
+                            .conversations()
+                            .stream()
+                            .anyMatch(listed -> listed.id().equals("order")))
+                    .isEqualTo(scenario.view().groupsOf(user, "", 10).contains("order"))
+                    .isEqualTo(scenario.view().isMember("order", user));
+        }
+        return scenario.view().groups().managedGroups("", "shop", "", "", 10).stream()
+                .map(group -> group.members() + "/"
+                        + members.stream()
+                                .filter(member -> member.role() == StateView.GroupRole.OWNER)
+                                .count())
+                .findFirst()
+                .orElse(GONE);
     }
 
     private String stored(String text) {
@@ -334,7 +396,7 @@ final class InteractionFixture {
 
     private static Stream<Command> withdrawals(boolean retract) {
         return Stream.concat(
-                        Stream.of(DIRECT, "team")
+                        Stream.of(DIRECT, "team", "order")
                                 .map(conversation -> OutboxCommands.withdrawal("alice", conversation, 2)),
                         Stream.of(1, 2, 3, 4).map(job -> OutboxCommands.withdrawal("alice", "jobs", job)))
                 .map(withdrawal -> OutboxCommands.command(withdrawal.setRetract(retract)));
@@ -351,6 +413,10 @@ final class InteractionFixture {
 
     private Command inGroups(String peer, Function<String, Request> request) {
         return scenario.next(peer, GROUPS.stream().map(request).toArray(Request[]::new));
+    }
+
+    private Stream<Command> inAllGroups(String peer, String inManagedGroup, Function<String, Request> request) {
+        return Stream.of(inGroups(peer, request), scenario.next(inManagedGroup, request.apply("order")));
     }
 
     private void tick() {

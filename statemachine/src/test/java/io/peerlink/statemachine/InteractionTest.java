@@ -17,78 +17,123 @@ import org.junit.jupiter.params.provider.EnumSource;
 final class InteractionTest {
     // "=" means the same result as without an event.
     private static final String MESSAGES = """
-            event              MESSAGE    GROUP_MESSAGE  OPEN_WAIT  JOB        LEASE     DEAD_LETTER  REASON  NOTICE  ORDER_KEY
-            NONE               SENT       SENT           waits      READY      LEASED    DEAD         stored  told    BLOCKED
-            TOKEN_ROTATED      =          =              =          =          =         =            =       =       =
-            TOKEN_EXPIRED      =          =              =          =          =         =            =       =       =
-            TOKEN_COMPROMISED  =          =              =          =          =         =            =       =       =
-            TOKEN_REVOKED      =          =              =          =          =         =            =       =       =
-            NAME_LOCKED        =          =              =          =          =         =            =       =       =
-            NAME_ASSIGNED      =          =              =          =          =         =            =       =       =
-            NAME_FREED         =          =              =          =          =         =            =       =       =
-            SENDER_LEAVES      =          =              =          =          =         =            =       =       =
-            SENDER_BANNED      =          =              =          =          =         =            =       =       =
-            RECIPIENT_LEAVES   =          LEFT           =          =          =         =            =       =       =
-            RECIPIENT_BANNED   =          LEFT           =          =          =         =            =       =       =
-            SENDER_BLOCKED     =          =              =          =          =         =            =       =       =
-            GROUP_DELETED      =          =              =          FAILED     =         FAILED       =       =       FAILED
-            CANCELLED          CANCELLED  CANCELLED      ends       CANCELLED  aborting  FAILED       =       =       READY
-            RETRACTED          CANCELLED  CANCELLED      ends       CANCELLED  aborting  FAILED       =       =       READY
-            EXPIRED            EXPIRED    EXPIRED        ends       EXPIRED    =         =            =       =       READY
-            TRIMMED            =          =              =          =          =         =            =       =       =
-            QUEUE_PURGED       =          =              =          CANCELLED  =         =            =       =       CANCELLED
-            SENDER_ERASED      gone       CANCELLED      ends       CANCELLED  aborting  FAILED       gone    =       READY
-            RECIPIENT_ERASED   FAILED     FAILED         ends       =          READY     =            gone    gone    =
+            event                MESSAGE    GROUP_MESSAGE  OPEN_WAIT  JOB        LEASE     DEAD_LETTER  REASON  NOTICE  ORDER_KEY
+            NONE                 SENT       SENT           waits      READY      LEASED    DEAD         stored  told    BLOCKED
+            TOKEN_ROTATED        =          =              =          =          =         =            =       =       =
+            TOKEN_EXPIRED        =          =              =          =          =         =            =       =       =
+            TOKEN_COMPROMISED    =          =              =          =          =         =            =       =       =
+            TOKEN_REVOKED        =          =              =          =          =         =            =       =       =
+            NAME_LOCKED          =          =              =          =          =         =            =       =       =
+            NAME_ASSIGNED        =          =              =          =          =         =            =       =       =
+            NAME_FREED           =          =              =          =          =         =            =       =       =
+            SENDER_LEAVES        =          =              =          =          =         =            =       =       =
+            SENDER_BANNED        =          =              =          =          =         =            =       =       =
+            RECIPIENT_LEAVES     =          LEFT           =          =          =         =            =       =       =
+            RECIPIENT_BANNED     =          LEFT           =          =          =         =            =       =       =
+            SENDER_BLOCKED       =          =              =          =          =         =            =       =       =
+            GROUP_DELETED        =          =              =          FAILED     =         FAILED       =       =       FAILED
+            CANCELLED            CANCELLED  CANCELLED      ends       CANCELLED  aborting  FAILED       =       =       READY
+            RETRACTED            CANCELLED  CANCELLED      ends       CANCELLED  aborting  FAILED       =       =       READY
+            EXPIRED              EXPIRED    EXPIRED        ends       EXPIRED    =         =            =       =       READY
+            TRIMMED              =          =              =          =          =         =            =       =       =
+            QUEUE_PURGED         =          =              =          CANCELLED  =         =            =       =       CANCELLED
+            SENDER_ERASED        gone       CANCELLED      ends       CANCELLED  aborting  FAILED       gone    =       READY
+            RECIPIENT_ERASED     FAILED     FAILED         ends       =          READY     =            gone    gone    =
+            SENDER_SUSPENDED     =          =              =          =          =         =            =       =       =
+            SENDER_RESTORED      =          =              =          =          =         =            =       =       =
+            RECIPIENT_SUSPENDED  =          =              =          =          =         =            =       =       =
+            GRANT_ENDED          =          =              =          =          =         =            =       =       =
+            BACK_END_ERASED      =          =              =          =          =         =            =       =       =
             """;
 
     private static final String AUTHORITY = """
-            event              WEBHOOK  INVITATION  ROLE   SCHEDULE   GROUP_SCHEDULE  SCHEDULED_JOB  IDEMPOTENCY_KEY
-            NONE               active   open        ADMIN  SENT       SENT            SENT           SENT
-            TOKEN_ROTATED      =        =           =      =          =               =              =
-            TOKEN_EXPIRED      =        =           =      =          =               =              =
-            TOKEN_COMPROMISED  paused   =           =      FAILED     FAILED          FAILED         FAILED
-            TOKEN_REVOKED      paused   =           =      FAILED     FAILED          FAILED         FAILED
-            NAME_LOCKED        gone     =           =      FAILED     FAILED          FAILED         refused
-            NAME_ASSIGNED      gone     =           =      FAILED     FAILED          FAILED         refused
-            NAME_FREED         =        gone        gone   =          FAILED          =              =
-            SENDER_LEAVES      =        =           gone   =          FAILED          FAILED         =
-            SENDER_BANNED      =        =           gone   =          FAILED          FAILED         =
-            RECIPIENT_LEAVES   =        gone        =      =          =               =              =
-            RECIPIENT_BANNED   =        gone        =      =          =               =              =
-            SENDER_BLOCKED     =        gone        =      FAILED     =               =              FAILED
-            GROUP_DELETED      =        gone        gone   =          FAILED          FAILED         =
-            CANCELLED          =        =           =      CANCELLED  CANCELLED       CANCELLED      CANCELLED
-            RETRACTED          =        =           =      =          =               =              =
-            EXPIRED            =        =           =      =          =               =              =
-            TRIMMED            =        =           =      =          =               =              =
-            QUEUE_PURGED       =        =           =      =          =               CANCELLED      =
-            SENDER_ERASED      gone     =           gone   gone       gone            gone           refused
-            RECIPIENT_ERASED   =        gone        =      FAILED     =               =              FAILED
+            event                WEBHOOK  INVITATION  ROLE   SCHEDULE   GROUP_SCHEDULE  SCHEDULED_JOB  IDEMPOTENCY_KEY
+            NONE                 active   open        ADMIN  SENT       SENT            SENT           SENT
+            TOKEN_ROTATED        =        =           =      =          =               =              =
+            TOKEN_EXPIRED        =        =           =      =          =               =              =
+            TOKEN_COMPROMISED    paused   =           =      FAILED     FAILED          FAILED         FAILED
+            TOKEN_REVOKED        paused   =           =      FAILED     FAILED          FAILED         FAILED
+            NAME_LOCKED          gone     =           =      FAILED     FAILED          FAILED         refused
+            NAME_ASSIGNED        gone     =           =      FAILED     FAILED          FAILED         refused
+            NAME_FREED           =        gone        gone   =          FAILED          =              =
+            SENDER_LEAVES        =        =           gone   =          FAILED          FAILED         =
+            SENDER_BANNED        =        =           gone   =          FAILED          FAILED         =
+            RECIPIENT_LEAVES     =        gone        =      =          =               =              =
+            RECIPIENT_BANNED     =        gone        =      =          =               =              =
+            SENDER_BLOCKED       =        gone        =      FAILED     =               =              FAILED
+            GROUP_DELETED        =        gone        gone   =          FAILED          FAILED         =
+            CANCELLED            =        =           =      CANCELLED  CANCELLED       CANCELLED      CANCELLED
+            RETRACTED            =        =           =      =          =               =              =
+            EXPIRED              =        =           =      =          =               =              =
+            TRIMMED              =        =           =      =          =               =              =
+            QUEUE_PURGED         =        =           =      =          =               CANCELLED      =
+            SENDER_ERASED        gone     =           gone   gone       gone            gone           refused
+            RECIPIENT_ERASED     =        gone        =      FAILED     =               =              FAILED
+            SENDER_SUSPENDED     paused   =           =      FAILED     FAILED          FAILED         refused
+            SENDER_RESTORED      =        =           =      FAILED     FAILED          FAILED         FAILED
+            RECIPIENT_SUSPENDED  =        =           =      =          =               =              =
+            GRANT_ENDED          =        =           =      =          =               =              =
+            BACK_END_ERASED      =        =           =      =          =               =              =
             """;
 
     private static final String CHAT = """
-            event              EDIT    REACTION  DIRECT_REACTION  MUTE   GROUP_MUTE
-            NONE               stored  stored    stored           muted  muted
-            TOKEN_ROTATED      =       =         =                =      =
-            TOKEN_EXPIRED      =       =         =                =      =
-            TOKEN_COMPROMISED  =       =         =                =      =
-            TOKEN_REVOKED      =       =         =                =      =
-            NAME_LOCKED        =       =         =                =      =
-            NAME_ASSIGNED      =       =         =                =      =
-            NAME_FREED         =       =         =                =      =
-            SENDER_LEAVES      =       =         =                =      =
-            SENDER_BANNED      =       =         =                =      =
-            RECIPIENT_LEAVES   =       =         =                =      gone
-            RECIPIENT_BANNED   =       =         =                =      gone
-            SENDER_BLOCKED     =       =         =                =      =
-            GROUP_DELETED      =       =         =                =      gone
-            CANCELLED          =       =         =                =      =
-            RETRACTED          gone    gone      gone             =      =
-            EXPIRED            =       =         =                =      =
-            TRIMMED            gone    gone      =                =      =
-            QUEUE_PURGED       =       =         =                =      =
-            SENDER_ERASED      gone    gone      gone             gone   =
-            RECIPIENT_ERASED   =       gone      gone             gone   gone
+            event                EDIT    REACTION  DIRECT_REACTION  MUTE   GROUP_MUTE
+            NONE                 stored  stored    stored           muted  muted
+            TOKEN_ROTATED        =       =         =                =      =
+            TOKEN_EXPIRED        =       =         =                =      =
+            TOKEN_COMPROMISED    =       =         =                =      =
+            TOKEN_REVOKED        =       =         =                =      =
+            NAME_LOCKED          =       =         =                =      =
+            NAME_ASSIGNED        =       =         =                =      =
+            NAME_FREED           =       =         =                =      =
+            SENDER_LEAVES        =       =         =                =      =
+            SENDER_BANNED        =       =         =                =      =
+            RECIPIENT_LEAVES     =       =         =                =      gone
+            RECIPIENT_BANNED     =       =         =                =      gone
+            SENDER_BLOCKED       =       =         =                =      =
+            GROUP_DELETED        =       =         =                =      gone
+            CANCELLED            =       =         =                =      =
+            RETRACTED            gone    gone      gone             =      =
+            EXPIRED              =       =         =                =      =
+            TRIMMED              gone    gone      =                =      =
+            QUEUE_PURGED         =       =         =                =      =
+            SENDER_ERASED        gone    gone      gone             gone   =
+            RECIPIENT_ERASED     =       gone      gone             gone   gone
+            SENDER_SUSPENDED     =       =         =                =      =
+            SENDER_RESTORED      =       =         =                =      =
+            RECIPIENT_SUSPENDED  =       =         =                =      =
+            GRANT_ENDED          =       =         =                =      =
+            BACK_END_ERASED      =       =         =                =      =
+            """;
+
+    private static final String APPLICATION = """
+            event                MANAGED_GROUP  MANAGED_MESSAGE  BACK_END_MESSAGE  BACK_END_SCHEDULE  MANAGER  SUSPENSION
+            NONE                 2/0            SENT             stored            SENT               OWNER    holds
+            TOKEN_ROTATED        =              =                =                 =                  =        =
+            TOKEN_EXPIRED        =              =                =                 =                  =        =
+            TOKEN_COMPROMISED    =              =                =                 =                  =        =
+            TOKEN_REVOKED        =              =                =                 =                  =        =
+            NAME_LOCKED          =              =                =                 =                  =        =
+            NAME_ASSIGNED        =              =                =                 =                  =        =
+            NAME_FREED           =              =                =                 =                  =        =
+            SENDER_LEAVES        1/0            =                =                 =                  =        =
+            SENDER_BANNED        1/0            =                =                 =                  =        =
+            RECIPIENT_LEAVES     1/0            LEFT             =                 =                  =        =
+            RECIPIENT_BANNED     1/0            LEFT             =                 =                  =        =
+            SENDER_BLOCKED       =              =                =                 =                  =        =
+            GROUP_DELETED        gone           =                =                 FAILED             gone     =
+            CANCELLED            =              CANCELLED        =                 =                  =        =
+            RETRACTED            =              CANCELLED        =                 =                  =        =
+            EXPIRED              =              EXPIRED          =                 =                  =        =
+            TRIMMED              =              =                =                 =                  =        =
+            QUEUE_PURGED         =              =                =                 =                  =        =
+            SENDER_ERASED        1/0            CANCELLED        =                 =                  =        =
+            RECIPIENT_ERASED     1/0            FAILED           =                 =                  =        =
+            SENDER_SUSPENDED     =              =                =                 =                  =        =
+            SENDER_RESTORED      =              =                =                 =                  =        =
+            RECIPIENT_SUSPENDED  =              =                =                 =                  =        =
+            GRANT_ENDED          =              =                =                 FAILED             gone     =
+            BACK_END_ERASED      =              =                gone              gone               gone     =
             """;
 
     @ParameterizedTest
@@ -103,7 +148,7 @@ final class InteractionTest {
 
     private static Map<InteractionFixture.Subject, String> row(InteractionFixture.Event event) {
         Map<InteractionFixture.Subject, String> cells = new EnumMap<>(InteractionFixture.Subject.class);
-        for (String table : List.of(MESSAGES, AUTHORITY, CHAT)) {
+        for (String table : List.of(MESSAGES, AUTHORITY, CHAT, APPLICATION)) {
             List<String[]> lines =
                     table.lines().map(line -> line.split(" +", -1)).toList();
             lines.stream().filter(line -> line[0].equals(event.name())).forEach(line -> {

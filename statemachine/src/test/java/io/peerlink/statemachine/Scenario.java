@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
 import io.peerlink.log.v1.Batch;
 import io.peerlink.log.v1.Command;
+import io.peerlink.log.v1.IssuerRules;
 import io.peerlink.log.v1.Request;
 import io.peerlink.log.v1.Trim;
 import io.peerlink.statemachine.Outcome.RequestResult;
@@ -42,6 +43,9 @@ final class Scenario implements AutoCloseable {
     /** The log format of subsequent entries. */
     int format = Formats.NEWEST;
 
+    /** The issuers' rules in subsequent entries. */
+    List<IssuerRules> issuers = List.of();
+
     private long index;
     private final Map<String, Long> nextSequence = new TreeMap<>();
 
@@ -73,6 +77,7 @@ final class Scenario implements AutoCloseable {
                 Batch.newBuilder()
                         .setFormat(format)
                         .setTimeMs(timeMs)
+                        .addAllIssuers(issuers)
                         .addAllCommands(List.of(commands))
                         .build());
     }
@@ -86,6 +91,14 @@ final class Scenario implements AutoCloseable {
         for (String name : names) {
             apply(Commands.register(name, Commands.key(name)), Commands.open(name, Commands.key(name), 0));
             nextSequence.put(name, 1L);
+        }
+        return this;
+    }
+
+    /** Like {@link #peers}, for users of a JWT issuer. */
+    Scenario users(String issuer, String... names) {
+        for (String name : names) {
+            apply(BackEndCommands.register(issuer, name), BackEndCommands.open(issuer, name));
         }
         return this;
     }

@@ -21,7 +21,7 @@ final class WebhookTest {
     private final Scenario scenario;
 
     WebhookTest(Scenario scenario) {
-        this.scenario = scenario.peers("alice", "bob", "carol");
+        this.scenario = scenario.peers("alice", "carol").users("app", "bob");
     }
 
     private Outcome set(String issuer, long afterMs) {
@@ -76,6 +76,20 @@ final class WebhookTest {
                                     .setPosition(report.position())));
         }
         return reports;
+    }
+
+    @Test
+    void nothingThatFallsDueDuringASuspensionIsReported() {
+        set("", AFTER_MS);
+        scenario.apply(BackEndCommands.grant("carol", "app"), BackEndCommands.suspend("carol", "app", "bob", true));
+        send("alice");
+        scenario.timeMs += AFTER_MS;
+        assertThat(reports()).isEmpty();
+
+        scenario.one(BackEndCommands.suspend("carol", "app", "bob", false));
+        send("alice");
+        scenario.timeMs += AFTER_MS;
+        assertThat(reports()).containsExactly("alice~bob 2-2 1");
     }
 
     @Test
