@@ -32,6 +32,8 @@ public interface QueueView {
     /**
      * @param oldestReadyAtMs when the oldest available job was sent; 0 if there is none
      * @param scheduled the number of pending schedules, which are not jobs yet
+     * @param waited how long jobs waited for each lease
+     * @param ran how long each counted attempt took
      */
     record Summary(
             String name,
@@ -45,7 +47,20 @@ public interface QueueView {
             long scheduled,
             long retentionMs,
             long blocked,
-            boolean blockOnDead) {}
+            boolean blockOnDead,
+            Durations waited,
+            Durations ran) {}
+
+    /**
+     * A histogram of times.
+     *
+     * @param counts one count for each bound, and a last one for longer times; not cumulative
+     */
+    record Durations(List<Long> counts, long sumMs) {
+        /** The inclusive upper bounds of the buckets. They give the stored counts their meaning, so they must never change. */
+        public static final List<Long> BOUNDS_MS = List.of(
+                10L, 100L, 500L, 1_000L, 5_000L, 10_000L, 30_000L, 60_000L, 120_000L, 300_000L, 900_000L, 3_600_000L);
+    }
 
     record Settings(int maxAttempts, long leaseMs, long backoffMs) {}
 

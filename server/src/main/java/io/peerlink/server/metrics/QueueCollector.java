@@ -5,15 +5,24 @@ import io.peerlink.server.raft.LogUnavailableException;
 import io.peerlink.statemachine.QueueView;
 import io.peerlink.statemachine.StateView;
 import io.prometheus.metrics.model.registry.MultiCollector;
+import io.prometheus.metrics.model.snapshots.ClassicHistogramBuckets;
 import io.prometheus.metrics.model.snapshots.CounterSnapshot;
 import io.prometheus.metrics.model.snapshots.GaugeSnapshot;
+import io.prometheus.metrics.model.snapshots.HistogramSnapshot;
 import io.prometheus.metrics.model.snapshots.Labels;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
+import java.util.List;
+import java.util.stream.Stream;
 
 /** The state of the work queues, read when metrics are scraped. */
 final class QueueCollector implements MultiCollector {
     /** Any peer can create queues, so the number of time series needs a bound. */
     private static final int QUEUES_MAX = 200;
+
+    private static final List<Double> BOUNDS_SECONDS = Stream.concat(
+                    QueueView.Durations.BOUNDS_MS.stream().map(bound -> bound / 1e3),
+                    Stream.of(Double.POSITIVE_INFINITY))
+            .toList();
 
     private final LinearizableReads reads;
 
@@ -31,6 +40,12 @@ final class QueueCollector implements MultiCollector {
                 .help("Age of the oldest job that waits for a worker");
         var sent = CounterSnapshot.builder().name("peerlink_queue_sent").help("Jobs sent to a queue");
         var ended = CounterSnapshot.builder().name("peerlink_queue_ended").help("Jobs that have ended, by result");
+        var waited = HistogramSnapshot.builder()
+                .name("peerlink_queue_wait_seconds")
+                .help("How long jobs waited for each lease");
+        var ran = HistogramSnapshot.builder()
+                .name("peerlink_queue_run_seconds")
+                .help("Time from the lease of a job to the end of the attempt");
         try {
             long nowMs = reads.read(StateView::clockMs);
             for (QueueView.Summary queue : reads.read(view -> view.queues().all("", QUEUES_MAX))) {
@@ -46,6 +61,8 @@ final class QueueCollector implements MultiCollector {
                                 gauge(name.add("state", "dead"), queue.counts().dead()));
                 age.dataPoint(
                         gauge(name, queue.oldestReadyAtMs() == 0 ? 0 : (nowMs - queue.oldestReadyAtMs()) / 1_000));
+                waited.dataPoint(histogram(name, queue.waited()));
+                ran.dataPoint(histogram(name, queue.ran()));
                 sent.dataPoint(counter(name, queue.totals().sent()));
                 ended.dataPoint(counter(
                                 name.add("result", "confirmed"), queue.totals().confirmed()))
@@ -59,7 +76,15 @@ final class QueueCollector implements MultiCollector {
         } catch (LogUnavailableException e) {
             return MetricSnapshots.of();
         }
-        return MetricSnapshots.of(jobs.build(), age.build(), sent.build(), ended.build());
+        return MetricSnapshots.of(jobs.build(), age.build(), sent.build(), ended.build(), waited.build(), ran.build());
+    }
+
+    private static HistogramSnapshot.HistogramDataPointSnapshot histogram(Labels labels, QueueView.Durations times) {
+        return HistogramSnapshot.HistogramDataPointSnapshot.builder()
+                .labels(labels)
+                .classicHistogramBuckets(ClassicHistogramBuckets.of(BOUNDS_SECONDS, times.counts()))
+                .sum(times.sumMs() / 1e3)
+                .build();
     }
 
     private static GaugeSnapshot.GaugeDataPointSnapshot gauge(Labels labels, long value) {

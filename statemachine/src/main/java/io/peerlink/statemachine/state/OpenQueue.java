@@ -1,6 +1,7 @@
 package io.peerlink.statemachine.state;
 
 import com.google.protobuf.Empty;
+import io.peerlink.state.v1.DurationsRecord;
 import io.peerlink.state.v1.JobPointer;
 import io.peerlink.state.v1.JobRun;
 import io.peerlink.state.v1.JobState;
@@ -9,9 +10,11 @@ import io.peerlink.state.v1.LeaseRecord;
 import io.peerlink.state.v1.QueueRecord;
 import io.peerlink.state.v1.QueueRecordOrBuilder;
 import io.peerlink.statemachine.Effect;
+import io.peerlink.statemachine.QueueView;
 import io.peerlink.statemachine.store.KeyCodec;
 import io.peerlink.statemachine.store.Table;
 import io.peerlink.statemachine.store.Transaction;
+import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -84,6 +87,25 @@ public final class OpenQueue {
 
     void countScheduled(int by) {
         record.setScheduledJobs(record.getScheduledJobs() + by);
+    }
+
+    /** Records that jobs were leased after they had waited for this long. */
+    public void countWait(long jobs, long timeMs) {
+        count(record.getWaitedBuilder(), jobs, timeMs);
+    }
+
+    /** Records that jobs ended an attempt of this length. */
+    public void countRun(long jobs, long timeMs) {
+        count(record.getRanBuilder(), jobs, timeMs);
+    }
+
+    private static void count(DurationsRecord.Builder histogram, long jobs, long timeMs) {
+        int found = Collections.binarySearch(QueueView.Durations.BOUNDS_MS, timeMs);
+        int bucket = found >= 0 ? found : -found - 1;
+        while (histogram.getCountsCount() <= bucket) {
+            histogram.addCounts(0);
+        }
+        histogram.setCounts(bucket, histogram.getCounts(bucket) + jobs).setSumMs(histogram.getSumMs() + jobs * timeMs);
     }
 
     public void markDeleted() {

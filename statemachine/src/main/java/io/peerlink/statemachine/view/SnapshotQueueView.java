@@ -1,6 +1,7 @@
 package io.peerlink.statemachine.view;
 
 import io.peerlink.state.v1.ConversationRecord;
+import io.peerlink.state.v1.DurationsRecord;
 import io.peerlink.state.v1.GroupRecord;
 import io.peerlink.state.v1.JobState;
 import io.peerlink.state.v1.NameKind;
@@ -19,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Reads queues. Each call uses its own snapshot. Thread-safe. */
@@ -95,7 +97,17 @@ final class SnapshotQueueView implements QueueView {
                 queue.getScheduledJobs(),
                 group.getRetentionMs(),
                 queue.getBlockedJobs(),
-                queue.getBlockOnDead()));
+                queue.getBlockOnDead(),
+                durations(queue.getWaited()),
+                durations(queue.getRan())));
+    }
+
+    private static Durations durations(DurationsRecord stored) {
+        return new Durations(
+                IntStream.rangeClosed(0, Durations.BOUNDS_MS.size())
+                        .mapToObj(bucket -> bucket < stored.getCountsCount() ? stored.getCounts(bucket) : 0L)
+                        .toList(),
+                stored.getSumMs());
     }
 
     /** Compares the first retry, the first new job, and the ordered job whose turn is next. */

@@ -75,6 +75,9 @@ public final class JobLifecycle {
     }
 
     JobRange lease(JobRange row, String worker, long leaseId, String instance) {
+        if (state.entry().reached(Formats.VERSION_0_5)) {
+            queue.countWait(row.run().getCount(), state.clockMs() - row.run().getAtMs());
+        }
         JobRun.Builder run =
                 becomes(row, JobState.JOB_LEASED).setAttempts(row.run().getAttempts() + 1);
         if (run.getHistoryCount() == HISTORY_MAX) {
@@ -227,6 +230,10 @@ public final class JobLifecycle {
     }
 
     private JobRun.Builder endAttempt(JobRange row, AttemptResult result, String reason) {
+        if (state.entry().reached(Formats.VERSION_0_5)) {
+            queue.countRun(
+                    row.run().getCount(), state.clockMs() - row.lastAttempt().getStartedAtMs());
+        }
         return row.run().toBuilder()
                 .setHistory(
                         row.run().getHistoryCount() - 1,
