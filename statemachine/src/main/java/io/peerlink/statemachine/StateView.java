@@ -475,6 +475,7 @@ public interface StateView {
     record PeerPage(List<PeerView> peers, String nextAfter) {}
 
     /**
+     * @param issuer the JWT issuer that owns the name; empty for another credential
      * @param backlog unconfirmed messages among the oldest entries of the inbox
      * @param backlogCapped whether the inbox has more entries than were examined
      */
@@ -482,6 +483,7 @@ public interface StateView {
             String name,
             long registeredAtMs,
             Credential credential,
+            String issuer,
             boolean locked,
             long backlog,
             boolean backlogCapped) {}

@@ -53,6 +53,15 @@ final class IssuerTest {
     }
 
     @Test
+    void theListOfPeersNamesTheIssuer() {
+        assertThat(scenario.view()
+                        .peers(new StateView.PeerFilter("", name -> true, false), "", 10)
+                        .peers())
+                .extracting(peer -> peer.name() + ":" + peer.issuer())
+                .contains("alice:", "carol:shop");
+    }
+
+    @Test
     void noKeyOrTokenTakesAnIssuersName() {
         scenario.one(Commands.createInvite("code", "", 1_000));
 

@@ -74,7 +74,13 @@ final class PeerListReader {
             return;
         }
         peers.add(new PeerView(
-                name, peer.getCreatedAtMs(), credential(peer), !peer.getUnlock().isEmpty(), backlog, capped));
+                name,
+                peer.getCreatedAtMs(),
+                credential(peer),
+                peer.getIssuer(),
+                !peer.getUnlock().isEmpty(),
+                backlog,
+                capped));
     }
 
     private static Credential credential(PeerRecord peer) {

@@ -97,6 +97,7 @@ public final class OperatorQueries {
                         .setPeer(peer.name())
                         .setRegisteredAtMs(peer.registeredAtMs())
                         .setCredential(PeerCredential.valueOf("PEER_CREDENTIAL_" + peer.credential()))
+                        .setIssuer(peer.issuer())
                         .setLocked(peer.locked())
                         .setPresence(presence.apply(peer.name()))
                         .setBacklog(peer.backlog())

@@ -114,6 +114,7 @@ public final class InspectionRoutes {
                 "name", peer.getPeer(),
                 "registered_at", Json.time(peer.getRegisteredAtMs()),
                 "credential", Json.lowerCase(peer.getCredential()).replace("peer_credential_", ""),
+                "issuer", Json.orNull(peer.getIssuer()),
                 "locked", peer.getLocked(),
                 "online", peer.getPresence().getState() == PresenceState.PRESENCE_ONLINE,
                 "last_seen", Json.time(peer.getPresence().getLastSeenMs()),
