@@ -124,6 +124,7 @@ export function OperatorOnly({ operator, children }) {
 function OperatorSignIn({ operator }) {
   const signIn = useAction((/** @type {SubmitEvent} */ event) => operator.signIn(fieldsOf(event).link));
   return html`
+    <h1 class="visually-hidden">Operator sign-in</h1>
     <${Empty} icon="lock" title="This view is for operators">
       <p>Run this command with an operator's key, then open the link that it prints.</p>
       <pre class="command">peerlink console --operator NAME</pre>

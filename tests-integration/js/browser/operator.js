@@ -1,7 +1,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import {
-  button, click, conversation, dialog, eventually, message, newToken, open, openAsOperator, operatorToken, program, register, signIn, texts, view,
+  assertAccessible, button, click, conversation, dialog, eventually, message, newToken, open, openAsOperator, operatorToken, program, register, signIn,
+  texts, view,
 } from "./support.js";
 
 const MARKUP = `<img src=x onerror=alert(1)><script>alert(2)</script><b id="injected">&amp;</b>`;
@@ -42,6 +43,61 @@ test("a dead letter is traced and retried, and the operator never receives its b
   assert.equal((await producer.http.status(purged.id)).job.state, "FAILED");
   assert.ok(responses.some((text) => text.includes("unsupported image format")));
   assert.deepEqual(responses.filter((text) => text.includes("secret-")), []);
+});
+
+test("a trace shows the state of a job", async (t) => {
+  const owner = await program(t, "tracer");
+  await owner.http.request("POST", "/v1/queues", { json: { name: "traced", max_attempts: 1 } });
+  const { id } = await owner.send("traced", "job");
+  const page = await openAsOperator(t);
+  await view(page, "Trace");
+  await page.getByLabel("Message id").fill(id);
+  await click(page, "Trace");
+  await page.getByRole("heading", { name: id }).waitFor();
+  assert.deepEqual(await page.locator("main .pill").allTextContents(), ["Ready"]);
+
+  owner.queue("traced").work((job) => job.reject("unreadable"));
+  await page.locator(".pill.bad", { hasText: "Dead letter" }).waitFor();
+});
+
+test("the list of peers names their issuer, and does not clip their presence", async (t) => {
+  const page = await openAsOperator(t);
+  const peer = { name: "u42", credential: "issuer", issuer: "shop", locked: false, online: true, backlog: 0 };
+  await page.route("**/v1/cluster/peers?*", (route) => route.fulfill({ json: { peers: [peer], next: null } }));
+  await view(page, "Peers");
+  const row = page.getByRole("row", { name: "u42" });
+
+  const overflow = await row.locator(".avatar").evaluate((avatar) => avatar.computedStyleMap().get("overflow").toString());
+  assert.deepEqual([overflow, await row.locator("[data-label=Credential]").textContent()], ["visible", "JWT issuer shop"]);
+});
+
+test("every view has ordered headings, and labels that contain the visible text", async (t) => {
+  const sender = await program(t, "audited");
+  await sender.http.request("POST", "/v1/queues", { json: { name: "audits" } });
+  const { id } = await sender.send("audits", "job");
+  const user = await register(t, "auditor");
+  await sender.send("auditor", "hello");
+  const operator = await openAsOperator(t);
+
+  for (const [page, path, loaded] of [
+    [user, "chat", ".conversation"],
+    [user, "chat/audited", ".message"],
+    [user, "cluster", ".command"],
+    [operator, "chat", "form"],
+    [operator, "cluster", ".router"],
+    [operator, `trace/${id}`, ".timeline"],
+    [operator, "queues/audits", "td button.danger"],
+    [operator, "peers", "td .avatar"],
+  ]) {
+    await t.test(path, async () => {
+      await page.locator("nav").evaluate((nav, hash) => (nav.ownerDocument.location.hash = hash), `#/${path}`);
+      await page.locator(loaded).first().waitFor();
+      await assertAccessible(page);
+    });
+  }
+  await operator.getByRole("button", { name: /^Manage/ }).first().click();
+  await dialog(operator).waitFor();
+  await assertAccessible(operator);
 });
 
 test("markup in bodies, headers, profiles, labels and reasons stays text", async (t) => {

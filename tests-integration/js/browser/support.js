@@ -88,6 +88,28 @@ export async function say(page, text) {
   await composer(page).press("Enter");
 }
 
+/**
+ * Checks two accessibility rules on the page, or on its open dialog. The headings start at the top level and skip none, and the label of a
+ * control contains the control's visible text.
+ * @param {import("playwright-core").Page} page
+ */
+export async function assertAccessible(page) {
+  const faults = await page.locator("dialog[open], main").last().evaluate((scope) => {
+    const visible = (selector) => [...scope.querySelectorAll(selector)].filter((element) => element.checkVisibility());
+    const plain = (text) => text.toLowerCase().replace(/\s+/g, " ").trim();
+    const top = scope.localName === "dialog" ? 2 : 1;
+    const headings = visible("h1, h2, h3, h4, h5, h6").map(({ localName, textContent }) => ({ level: Number(localName[1]), textContent }));
+    return [
+      ...(headings.some(({ level }) => level === top) ? [] : [`no h${top}`]),
+      ...headings.filter(({ level }, index) => level > (headings[index - 1]?.level ?? top) + 1).map((each) => `a level is skipped: ${each.textContent}`),
+      ...visible("button[aria-label], a[aria-label]")
+        .filter((control) => !plain(control.ariaLabel).includes(plain(control.innerText)))
+        .map((control) => `the label lacks the visible text: ${control.ariaLabel}`),
+    ];
+  });
+  assert.deepEqual(faults, [], page.url());
+}
+
 /** Waits until `read` returns the expected value. */
 export async function eventually(read, expected) {
   const deadline = performance.now() + PATIENCE_MS;

@@ -102,7 +102,7 @@ test("an operator creates, edits, pauses and purges a queue, and cancels and ret
     job.signal.throwIfAborted();
   });
   const [cancelled] = [await farm.send("exports", "a"), await farm.send("exports", "b")];
-  await click(page, `Cancel ${cancelled.id}`);
+  await click(page, `Cancel job ${cancelled.id}`);
   await click(dialog(page), "Cancel job");
   await click(page, "Purge waiting");
   await click(dialog(page), "Purge waiting");
@@ -111,7 +111,7 @@ test("an operator creates, edits, pauses and purges a queue, and cancels and ret
   const [dead, running] = [await farm.send("exports", "broken"), await farm.send("exports", "slow")];
   await click(page, "Resume");
   await click(page, "Leased");
-  await click(page, `Cancel ${running.id}`);
+  await click(page, `Cancel job ${running.id}`);
   await click(dialog(page), "Cancel job");
   await page.getByRole("row", { name: running.id }).getByText("Cancelling").waitFor();
   await page.getByRole("link", { name: running.id }).click();
@@ -148,6 +148,6 @@ test("an operator erases a peer and follows the state, and its conversation disa
   await eventually(() => texts(friend), []);
 
   await page.reload();
-  await click(page, "Purge leaver now");
+  await click(page, "Purge now: leaver");
   await erasures.getByText("Purged", { exact: true }).waitFor();
 });

@@ -25,11 +25,15 @@ export function ChatView({ accounts, name = "" }) {
     <div class=${open ? "chat has-thread" : "chat"}>
       ${!session.connected && html`<div class="banner"><${Reconnecting}>Reconnecting. Your messages wait and are sent once. ${obstacle}<//></div>`}
       <aside class="chat-side">
+        ${!open && html`<h1 class="visually-hidden">Chat</h1>`}
         <header class="bar">
-          <button class="identity" aria-label=${`Account of ${session.name}`} onClick=${() => setDialog("account")}>
+          <div class="identity">
             <${Avatar} name=${session.name} online=${session.connected} />
-            <span class="two-lines"><b>${session.name}</b><span>${session.connected ? "Connected" : "Reconnecting"}</span></span>
-          </button>
+            <span class="two-lines">
+              <button aria-label=${`Account of ${session.name}`} onClick=${() => setDialog("account")}><b>${session.name}</b></button>
+              <span>${session.connected ? "Connected" : "Reconnecting"}</span>
+            </span>
+          </div>
           <${IconButton} icon="plus" label="New conversation" onClick=${() => setDialog("new")} />
         </header>
         <${Invitations} session=${session} />

@@ -32,7 +32,7 @@ export function ClusterView({ operator, monitor }) {
         <${Chart} title="Backlog" unit="messages and receipts" times=${times} series=${[series("unconfirmed", "backlog")]} />
       </div>
       <section class="card stack">
-        <h3>Changes <span class="muted">since this page was opened</span></h3>
+        <h2 class="minor">Changes <span class="muted">since this page was opened</span></h2>
         <ol class="changes" aria-label="Changes">
           ${changes.map(({ time, tone, text }) => html`<li><time>${clockWithSeconds(time)}</time><span class=${`dot ${tone}`} />${text}</li>`)}
         </ol>

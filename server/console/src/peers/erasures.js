@@ -39,13 +39,13 @@ export function Erasures({ operator, names, follow }) {
     {
       title: "Actions",
       kind: "actions",
-      cell: ({ peer, state }) => state !== "PURGED" && html`<${ActionButton} label=${`Purge ${peer} now`} action=${() => purge(peer)}>Purge now<//>`,
+      cell: ({ peer, state }) => state !== "PURGED" && html`<${ActionButton} label=${`Purge now: ${peer}`} action=${() => purge(peer)}>Purge now<//>`,
     },
   ];
   return html`
     <section class="card flush">
       <header class="card-head">
-        <h3>Erasures</h3>
+        <h2 class="minor">Erasures</h2>
         <form class="row" onSubmit=${find.run}>
           <input name="name" required aria-label="Erased peer" placeholder="Name of an erased peer" ...${VERBATIM} />
           <button class="button" disabled=${find.busy}>Follow</button>

@@ -35,7 +35,7 @@ export function Invites({ operator, version }) {
   return html`
     <section class="card flush">
       <header class="card-head">
-        <h3>Invites</h3>
+        <h2 class="minor">Invites</h2>
         <button class="button small primary changes" onClick=${() => setCreating(true)}>Create invite</button>
       </header>
       ${polled(invites, (page) => [

@@ -14,8 +14,8 @@ import { Webhooks } from "./webhooks.js";
 
 /**
  * An entry of `GET /v1/cluster/peers`.
- * @typedef {{name: string, credential: "key" | "token" | "issuer", locked: boolean, online: boolean, last_seen: string | null,
- *     backlog: number, backlog_capped: boolean}} Peer
+ * @typedef {{name: string, credential: "key" | "token" | "issuer", issuer?: string | null, locked: boolean, online: boolean,
+ *     last_seen: string | null, backlog: number, backlog_capped: boolean}} Peer
  */
 
 const POLL_MS = 2_000;
@@ -50,7 +50,7 @@ export function PeersView({ operator }) {
   const columns = [
     { title: "Peer", cell: ({ name, online }) => html`<span class="named"><${Avatar} name=${name} online=${online} /><b>${name}</b></span>` },
     { title: "State", cell: stateOf },
-    { title: "Credential", cell: ({ credential }) => CREDENTIALS[credential] },
+    { title: "Credential", cell: ({ credential, issuer }) => (issuer ? html`<span>${CREDENTIALS[credential]} <b>${issuer}</b></span>` : CREDENTIALS[credential]) },
     {
       title: "Backlog",
       kind: "number",

@@ -32,7 +32,7 @@ export function Webhooks({ operator }) {
   const hooks = usePoll(() => operator.get("/v1/cluster/webhooks", { after: pages.after, limit: PAGE }), [pages.after], POLL_MS);
   return html`
     <section class="card flush">
-      <header class="card-head"><h3>Webhooks</h3></header>
+      <header class="card-head"><h2 class="minor">Webhooks</h2></header>
       ${polled(hooks, (page) => [
         page.webhooks.length > 0
           ? table({ label: "Webhooks", columns: COLUMNS, rows: page.webhooks, keyOf: ({ owner }) => owner })

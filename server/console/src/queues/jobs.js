@@ -65,7 +65,7 @@ function JobList({ operator, path, state }) {
   const action = (/** @type {Job} */ { id, cancel_requested }) =>
     cancel_requested
       ? html`<span class="pill warn">Cancelling</span>`
-      : html`<button class="button small danger changes" aria-label=${`Cancel ${id}`} onClick=${() => setAsking(id)}>Cancel job</button>`;
+      : html`<button class="button small danger changes" aria-label=${`Cancel job ${id}`} onClick=${() => setAsking(id)}>Cancel job</button>`;
   /** @type {import("../ui/table.js").Column<Job>[]} */
   const attempt = [
     { title: "Worker", cell: ({ history }) => html`<span class="reason">${history.map(workerOf).at(-1) ?? "–"}</span>` },

@@ -1,6 +1,6 @@
 import { html, useEffect, useState } from "htm/preact";
 import { hidesMembers } from "../chat/group-settings.js";
-import { clockWithSeconds, counted, dateTime, duration } from "../lib/format.js";
+import { capitalized, clockWithSeconds, counted, dateTime, duration } from "../lib/format.js";
 import { usePages, usePoll } from "../lib/hooks.js";
 import { go } from "../lib/route.js";
 import { fieldsOf, Pager, VERBATIM } from "../ui/forms.js";
@@ -17,6 +17,8 @@ const POLL_MS = 2_000;
 /** Routers write each trace of an operator to the audit log, so the view follows a message only for a while. */
 const FOLLOW_MS = 30_000;
 const RECIPIENTS_PER_PAGE = 200;
+/** @type {Record<string, string>} */
+const JOB_TONES = { CONFIRMED: "good", LEASED: "accent", DELAYED: "warn", EXPIRED: "warn", CANCELLED: "warn", DEAD: "bad", FAILED: "bad" };
 
 /**
  * An operator traces any message. A peer traces those that it sent or received.
@@ -89,8 +91,9 @@ function Trace({ operator, session, id }) {
         <div class="page-head">
           <h2 class="mono">${status.id}</h2>
           <div class="row">
+            ${status.job && jobState(status.job)}
             ${status.job?.state === "DEAD" && html`<${ActionButton} action=${retry}>Retry<//>`}
-            ${following ? html`<span class="pill good">Live</span>` : html`<button class="button small" onClick=${() => setFollowing(true)}>Refresh</button>`}
+            ${following ? html`<span class="muted">Updating</span>` : html`<button class="button small" onClick=${() => setFollowing(true)}>Refresh</button>`}
           </div>
         </div>
         <dl class="facts wide">${Object.entries(facts).map(([name, value]) => html`<div><dt>${name}</dt><dd>${value}</dd></div>`)}</dl>
@@ -102,6 +105,12 @@ function Trace({ operator, session, id }) {
       </section>
     `;
   });
+}
+
+/** @param {{state: string, cancelled?: boolean}} job */
+function jobState({ state, cancelled }) {
+  const shown = cancelled ? "CANCELLED" : state;
+  return html`<span class=${`pill ${JOB_TONES[shown] ?? ""}`}>${shown === "DEAD" ? "Dead letter" : capitalized(shown.toLowerCase())}</span>`;
 }
 
 /**

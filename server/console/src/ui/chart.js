@@ -36,7 +36,7 @@ export function Chart({ title, unit, times, series }) {
   return html`
     <figure class="card chart">
       <figcaption>
-        <h3>${title} <span class="muted">${unit}</span></h3>
+        <h2 class="minor">${title} <span class="muted">${unit}</span></h2>
         <div class="legend">
           ${series.map((each, index) => html`<span class=${`series-${index + 1}`}><b>${latest(each)}</b> ${each.label}</span>`)}
         </div>
