@@ -62,6 +62,29 @@ final class TokenCommandIT {
                 .doesNotContain(token.strip());
     }
 
+    @Test
+    void anExportSkipsThePartsThatTheTokenCannotRead() throws Exception {
+        Terminal cli = new Terminal(ROUTER, laptop).register("erin");
+        cli.run("erin send erin kept");
+
+        CommandResult user = withToken(
+                        cli.run("erin token create --scope send,receive,self").get(0), "export")
+                .assertStatus(OK);
+        assertThat(user.output()).contains("\"text\":\"kept\"");
+        assertThat(user.errors().lines())
+                .containsExactly(
+                        "warning: the export lacks the tokens, because the token lacks the scope manage",
+                        "warning: the export lacks the webhook, because the token lacks the scope manage");
+
+        CommandResult reader = withToken(
+                        cli.run("erin token create --scope receive").get(0), "export")
+                .assertStatus(OK);
+        assertThat(reader.output()).contains("\"text\":\"kept\"");
+        assertThat(reader.errors()).contains("blocked peers", "invitations", "pending schedules", "failed schedules");
+
+        withToken(cli.run("erin token create --scope send").get(0), "export").assertStatus(NOT_AUTHORISED);
+    }
+
     private CommandResult withKey(String... arguments) throws IOException, InterruptedException {
         ProcessBuilder command = ShellProcess.prepare(ROUTER.servers(), laptop, arguments);
         command.environment().put("PEERLINK_ID", "alice");

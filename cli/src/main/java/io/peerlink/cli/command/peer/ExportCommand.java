@@ -2,6 +2,7 @@ package io.peerlink.cli.command.peer;
 
 import io.peerlink.cli.output.ExportLines;
 import io.peerlink.cli.output.StandardStreams;
+import io.peerlink.cli.output.TerminalText;
 import io.peerlink.client.Conversation;
 import io.peerlink.client.ErrorCode;
 import io.peerlink.client.GroupMember;
@@ -33,7 +34,8 @@ import picocli.CommandLine.Spec;
             "Each line has a type: profile, membership, blocked, invitation, token, webhook, scheduled, message,",
             "muted, reacted, schedule_failed, failure_reason or instance_label. Messages are written newest first.",
             "The history covers your direct conversations, your current groups, and what you sent to queues and to",
-            "groups that you have left. Sealed messages are decrypted if this machine has the key.%n",
+            "groups that you have left. Sealed messages are decrypted if this machine has the key.",
+            "A token needs the scope receive. The export skips the parts that need another scope, and warns about each.%n",
             "  peerlink --id alice export > alice.jsonl"
         })
 public final class ExportCommand implements Callable<Integer> {
@@ -65,11 +67,16 @@ public final class ExportCommand implements Callable<Integer> {
         for (String queue : queues) {
             out.membership("queue", queue, self(task, queue));
         }
-        task.await(client.blocked()).forEach(out::blocked);
-        task.await(client.invitations()).forEach(out::invitation);
-        task.await(client.tokens().list()).forEach(out::token);
-        unless(ErrorCode.UNKNOWN_WEBHOOK, task, client.webhook().status()).ifPresent(out::webhook);
-        forEach(task, cursor -> client.ownData().scheduled(cursor, PAGE_SIZE), out::scheduled);
+        ifPermitted("the blocked peers", () -> task.await(client.blocked()).forEach(out::blocked));
+        ifPermitted("the invitations", () -> task.await(client.invitations()).forEach(out::invitation));
+        ifPermitted("the tokens", () -> task.await(client.tokens().list()).forEach(out::token));
+        ifPermitted(
+                "the webhook",
+                () -> unless(ErrorCode.UNKNOWN_WEBHOOK, task, client.webhook().status())
+                        .ifPresent(out::webhook));
+        ifPermitted(
+                "the pending schedules",
+                () -> forEach(task, cursor -> client.ownData().scheduled(cursor, PAGE_SIZE), out::scheduled));
         // A conversation that becomes active moves to the first page, so the list is read before the slow histories.
         Set<String> conversations = new LinkedHashSet<>();
         Consumer<Conversation> listed = chat -> {
@@ -95,11 +102,31 @@ public final class ExportCommand implements Callable<Integer> {
         }
         if (upgraded) {
             forEach(task, cursor -> client.ownData().reactions(cursor, PAGE_SIZE), out::reactions);
-            forEach(task, cursor -> client.schedules().listFailed("", cursor, PAGE_SIZE), out::failedSchedule);
+            ifPermitted(
+                    "the failed schedules",
+                    () -> forEach(
+                            task, cursor -> client.schedules().listFailed("", cursor, PAGE_SIZE), out::failedSchedule));
             for (String conversation : conversations) {
                 forEach(task, cursor -> client.ownData().failureReasons(conversation, cursor, PAGE_SIZE), out::reason);
             }
             addInstanceLabels(task, others, out);
+        }
+    }
+
+    private interface Part {
+        void write() throws InterruptedException;
+    }
+
+    /** Writes a part of the export, or a warning if the token lacks the scope for it. */
+    private static void ifPermitted(String name, Part part) throws InterruptedException {
+        try {
+            part.write();
+        } catch (PeerLinkException e) {
+            if (e.code() != ErrorCode.NOT_PERMITTED) {
+                throw e;
+            }
+            System.err.println("warning: the export lacks " + name + ", because "
+                    + TerminalText.neutralise(String.valueOf(e.getMessage())));
         }
     }
 
