@@ -2,9 +2,12 @@ package io.peerlink.cli;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import picocli.CommandLine;
 import picocli.CommandLine.Help;
+import picocli.CommandLine.IHelpSectionRenderer;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.UsageMessageSpec;
 
@@ -14,12 +17,33 @@ final class HelpTexts {
 
     private HelpTexts() {}
 
+    /** The commands that {@code peerlink help} lists under one heading. */
+    record CommandGroup(String heading, List<Class<?>> commands) {}
+
     /** Call this after all subcommands are added. */
-    static void configure(CommandLine root) {
+    static void configure(CommandLine root, List<CommandGroup> groups) {
         root.setHelpFactory(OwnOptions::new);
         UsageMessageSpec usage = root.getCommandSpec().usageMessage();
         root.getSubcommands().values().forEach(command -> configure(command, usage));
         reflow(usage);
+        Map<String, IHelpSectionRenderer> sections = new LinkedHashMap<>(usage.sectionMap());
+        sections.put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST_HEADING, help -> "");
+        sections.put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, help -> commandList(help, groups));
+        usage.sectionMap(sections);
+    }
+
+    private static String commandList(Help help, List<CommandGroup> groups) {
+        StringBuilder text = new StringBuilder();
+        for (CommandGroup group : groups) {
+            Map<String, Help> commands = new LinkedHashMap<>(help.subcommands());
+            commands.values()
+                    .removeIf(command -> !group.commands()
+                            .contains(command.commandSpec().userObject().getClass()));
+            if (!commands.isEmpty()) {
+                text.append(help.createHeading("%n%s:%n", group.heading())).append(help.commandList(commands));
+            }
+        }
+        return text.toString();
     }
 
     private static void configure(CommandLine command, UsageMessageSpec inherited) {

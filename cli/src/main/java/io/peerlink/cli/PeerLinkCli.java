@@ -1,5 +1,6 @@
 package io.peerlink.cli;
 
+import io.peerlink.cli.HelpTexts.CommandGroup;
 import io.peerlink.cli.bench.BenchCommand;
 import io.peerlink.cli.command.admin.AdminCommand;
 import io.peerlink.cli.command.admin.ConsoleCommand;
@@ -101,52 +102,65 @@ import picocli.CommandLine.UnmatchedArgumentException;
             "Run @|bold peerlink help COMMAND|@ for details on a command."
         })
 public final class PeerLinkCli {
-    private static final List<Class<?>> COMMANDS = List.of(
-            ShellCommand.class,
-            RegisterCommand.class,
-            SendCommand.class,
-            RequestCommand.class,
-            ListenCommand.class,
-            ScheduledCommand.class,
-            WebhookCommand.class,
-            CancelCommand.class,
-            RetractCommand.class,
-            EditCommand.class,
-            ReactCommand.class,
-            UnreactCommand.class,
-            ChangesCommand.class,
-            MuteCommand.class,
-            UnmuteCommand.class,
-            GroupCommand.class,
-            QueueCommand.class,
-            BlockCommand.class,
-            RotateKeyCommand.class,
-            TokenCommand.class,
-            ExportCommand.class,
-            EraseCommand.class,
-            StatusCommand.class,
-            TraceCommand.class,
-            PendingCommand.class,
-            HistoryCommand.class,
-            ReadCommand.class,
-            ConversationsCommand.class,
-            PeersCommand.class,
-            PresenceCommand.class,
-            ProfileCommand.class,
-            KeysCommand.class,
-            McpCommand.class,
-            ClusterCommand.class,
-            AdminCommand.class,
-            OperatorCommand.class,
-            ConsoleCommand.class,
-            ConfigCommand.class,
-            TopCommand.class,
-            DoctorCommand.class,
-            TlsCommand.class,
-            BenchCommand.class,
-            DemoCommand.class,
-            AutoComplete.GenerateCompletion.class,
-            HelpCommand.class);
+    private static final List<CommandGroup> GROUPS = List.of(
+            new CommandGroup("Get started", List.of(DemoCommand.class, ShellCommand.class, RegisterCommand.class)),
+            new CommandGroup(
+                    "Send and receive",
+                    List.of(
+                            SendCommand.class,
+                            RequestCommand.class,
+                            ListenCommand.class,
+                            ReadCommand.class,
+                            ScheduledCommand.class)),
+            new CommandGroup(
+                    "Change a message",
+                    List.of(
+                            EditCommand.class,
+                            ReactCommand.class,
+                            UnreactCommand.class,
+                            CancelCommand.class,
+                            RetractCommand.class)),
+            new CommandGroup(
+                    "Look up messages",
+                    List.of(
+                            StatusCommand.class,
+                            TraceCommand.class,
+                            PendingCommand.class,
+                            HistoryCommand.class,
+                            ChangesCommand.class,
+                            ConversationsCommand.class)),
+            new CommandGroup(
+                    "Peers and groups",
+                    List.of(
+                            PeersCommand.class,
+                            PresenceCommand.class,
+                            ProfileCommand.class,
+                            KeysCommand.class,
+                            GroupCommand.class,
+                            BlockCommand.class,
+                            MuteCommand.class,
+                            UnmuteCommand.class)),
+            new CommandGroup(
+                    "Services and agents", List.of(QueueCommand.class, WebhookCommand.class, McpCommand.class)),
+            new CommandGroup(
+                    "Your account",
+                    List.of(TokenCommand.class, RotateKeyCommand.class, ExportCommand.class, EraseCommand.class)),
+            new CommandGroup(
+                    "Operate a cluster",
+                    List.of(
+                            ClusterCommand.class,
+                            AdminCommand.class,
+                            OperatorCommand.class,
+                            ConsoleCommand.class,
+                            ConfigCommand.class,
+                            TopCommand.class,
+                            DoctorCommand.class,
+                            TlsCommand.class,
+                            BenchCommand.class)),
+            new CommandGroup("Help", List.of(AutoComplete.GenerateCompletion.class, HelpCommand.class)));
+
+    private static final List<Class<?>> COMMANDS =
+            GROUPS.stream().flatMap(group -> group.commands().stream()).toList();
 
     /** Arguments that need the models of all commands. */
     private static final Set<String> OVERVIEWS = Set.of("help", "-h", "--help", "generate-completion");
@@ -202,7 +216,7 @@ public final class PeerLinkCli {
                 // Otherwise it would inherit the root command's header.
                 .forEach(sub ->
                         sub.getCommandSpec().usageMessage().header("Print a completion script for bash and zsh."));
-        HelpTexts.configure(line);
+        HelpTexts.configure(line, GROUPS);
         return line.execute(args);
     }
 

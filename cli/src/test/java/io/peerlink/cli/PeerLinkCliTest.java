@@ -89,6 +89,14 @@ final class PeerLinkCliTest {
     }
 
     @Test
+    void helpGroupsTheCommandsByTask() {
+        assertThat(outputOf("--help"))
+                .containsSubsequence("Send and receive:", "  send ", "Operate a cluster:", "  doctor ", "Exit codes")
+                .doesNotContain("Commands:");
+        assertThat(outputOf("queue", "--help")).contains("Commands:", "  pause ");
+    }
+
+    @Test
     void usageHintsNameTheRightHelp() {
         assertThat(errorsOf("stauts", "bob")).contains("error: USAGE unknown command stauts", "did you mean status");
         assertThat(errorsOf("xyzzy")).contains("error: USAGE unknown command xyzzy", "hint: ");
