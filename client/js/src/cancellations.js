@@ -42,5 +42,5 @@ export function isCancellation(thrown, { reason }) {
  * @param {AbortController} stop
  */
 function abort(id, stop) {
-  stop.abort(new PeerLinkError("CANCELLED", `the job ${id} was cancelled`));
+  stop.abort(new PeerLinkError("CANCELLED", `the job ${id} was cancelled`, { hint: "stop working on the job" }));
 }

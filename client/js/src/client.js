@@ -302,7 +302,7 @@ export class PeerLinkClient {
     await until(() => this.#failure !== undefined || isDrained(), deadline);
     connection.detach();
     await until(() => !connection.attached, deadline);
-    this.#end(new PeerLinkError("CLOSED", "the client is closed"));
+    this.#end(new PeerLinkError("CLOSED", "the client is closed", { hint: "connect again with a new client" }));
   }
 
   /** @param {number} timeoutMs */
@@ -312,7 +312,7 @@ export class PeerLinkClient {
 
   #requireOpen() {
     if (this.#failure) throw this.#failure;
-    if (this.#closing) throw new PeerLinkError("CLOSED", "the client is closing");
+    if (this.#closing) throw new PeerLinkError("CLOSED", "the client is closing", { hint: "connect again with a new client" });
   }
 
   /** @param {Parameters<Outbox["submit"]>[0]} item */
@@ -327,7 +327,7 @@ export class PeerLinkClient {
    */
   #subscribe(handler, options) {
     this.#requireOpen();
-    if (this.#subscription) throw new PeerLinkError("ALREADY_SUBSCRIBED", "a client has at most one subscription");
+    if (this.#subscription) throw new PeerLinkError("ALREADY_SUBSCRIBED", "a client has at most one subscription", { hint: "share one handler, or connect a second client" });
     this.#subscription = new Subscription(
       {
         connection: this.#connection,
@@ -409,7 +409,7 @@ export class PeerLinkClient {
     try {
       await listener(value);
     } catch (cause) {
-      this.#report(new PeerLinkError("LISTENER_FAILED", "a listener failed", { cause }));
+      this.#report(new PeerLinkError("LISTENER_FAILED", "a listener failed", { hint: "the listener's error is in cause", cause }));
     }
   }
 

@@ -57,7 +57,7 @@ export class Credentials {
       return (this.#current = token);
     } catch (cause) {
       this.#backOff();
-      throw new PeerLinkError("TOKEN_UNAVAILABLE", "the token function failed", { retryable: true, cause });
+      throw new PeerLinkError("TOKEN_UNAVAILABLE", "the token function failed", { hint: "the function's error is in cause", retryable: true, cause });
     } finally {
       ended.abort();
     }

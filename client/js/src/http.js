@@ -222,7 +222,7 @@ export class HttpApi {
     const self = this.#name ?? (await this.me()).name;
     const [first, second] = conversation.split("~");
     if (second !== undefined && first !== self && second !== self) {
-      throw new PeerLinkError("UNKNOWN_MESSAGE", `${self} is not a participant of ${conversation}`);
+      throw new PeerLinkError("UNKNOWN_MESSAGE", `${self} is not a participant of ${conversation}`, { hint: "check the message id" });
     }
     const name = first === self ? (second ?? first) : first;
     // A router of release 0.2.0 would refuse the parameter `cancellations`.
@@ -527,7 +527,7 @@ export class HttpApi {
           onProgress?.(text);
         });
       } catch (error) {
-        if (signal?.aborted) throw new PeerLinkError("CLOSED", "the request was aborted");
+        if (signal?.aborted) throw new PeerLinkError("CLOSED", "the request was aborted", { hint: "check the current state before you repeat a change" });
         const code = error instanceof PeerLinkError ? error.code : undefined;
         if (!code || NOT_EXECUTED.includes(code) || ROUTER_IN_TROUBLE.includes(code)) this.#preferred = (index + 1) % this.#urls.length;
         if (code && !NOT_EXECUTED.includes(code)) throw error;

@@ -2,6 +2,8 @@ import { fromRouter, outcomeUnknown, PeerLinkError, unavailable } from "./errors
 import { number, toSent } from "./messages.js";
 import { toScheduled } from "./schedules.js";
 
+const LARGE_FILES = "store the content elsewhere and send a reference; see Large files in docs/application.md";
+
 /** @import { Outcomes, Outgoing } from "./wire.js" */
 
 /**
@@ -60,7 +62,7 @@ export class Outbox {
   submit({ request, bytes = 0, bodyBytes = 0 }) {
     const { maxOutboxRequests, maxOutboxBytes, requestTimeoutMs } = this.#limits;
     return new Promise((resolve, reject) => {
-      if (bytes > maxOutboxBytes) throw new PeerLinkError("BODY_TOO_LARGE", "the message is larger than maxOutboxBytes");
+      if (bytes > maxOutboxBytes) throw new PeerLinkError("BODY_TOO_LARGE", "the message is larger than maxOutboxBytes", { hint: `raise that option, or ${LARGE_FILES}` });
       if (this.size >= maxOutboxRequests || this.#bytes + bytes > maxOutboxBytes) {
         throw new PeerLinkError("OUTBOX_FULL", "too many requests await their outcome", { hint: "await earlier sends", retryable: true });
       }
@@ -135,7 +137,7 @@ export class Outbox {
       if (this.#unsettled.size >= attached.unsettled_requests_max) break;
       this.#waiting.delete(entry);
       if (entry.bodyBytes <= attached.body_bytes_max) this.#unsettled.set(this.#nextSequence++, entry);
-      else this.#release(entry).reject(new PeerLinkError("BODY_TOO_LARGE", `the body exceeds ${attached.body_bytes_max} bytes`));
+      else this.#release(entry).reject(new PeerLinkError("BODY_TOO_LARGE", `the body exceeds ${attached.body_bytes_max} bytes`, { hint: LARGE_FILES }));
     }
     const end = Math.min(this.#nextSequence, this.settled + 1 + attached.unsettled_requests_max);
     while (this.#nextToWrite < end) this.#writeFrame(end);

@@ -22,6 +22,7 @@ import { reportUnknown } from "./unknown-options.js";
  */
 
 const REMEMBERED_MAX = 20_000;
+const CHECK_STATUS = "check the status of the request before you repeat it";
 const TTL_MIN_MS = 1_000;
 const WAIT_MAX_MS = 20_000;
 /** How long after the end of its wait a router may take to respond. */
@@ -146,10 +147,16 @@ function abortion(signal) {
  */
 function unanswered(id, { state = "UNKNOWN", peer, reason, attempts } = {}, cause) {
   const outcome = { id, state, peer, reason, attempts };
-  if (state === "FAILED") return new PeerLinkError("FAILED", `${peer} gave up on the request ${id}: ${reason}`, { outcome });
-  if (state === "CANCELLED") return new PeerLinkError("CANCELLED", `the request ${id} was cancelled`, { outcome });
+  if (state === "FAILED") return new PeerLinkError("FAILED", `${peer} gave up on the request ${id}: ${reason}`, { hint: "fix the cause before you repeat the request", outcome });
+  if (state === "CANCELLED") return new PeerLinkError("CANCELLED", `the request ${id} was cancelled`, { hint: "send a new request if you still need a reply", outcome });
   if (cause instanceof PeerLinkError) {
-    return new PeerLinkError("OUTCOME_UNKNOWN", `the client ended before a reply arrived: ${cause.message}`, { outcome, cause });
+    return new PeerLinkError("OUTCOME_UNKNOWN", `the client ended before a reply arrived: ${cause.message}`, { hint: CHECK_STATUS, outcome, cause });
   }
-  return new PeerLinkError("TIMEOUT", `no reply arrived in time; the state of the request is ${state}`, { outcome });
+  return new PeerLinkError("TIMEOUT", `no reply arrived in time; the state of the request is ${state}`, { hint: timeoutHint(state), outcome });
+}
+
+/** @param {string} state of a request that got no reply in time */
+function timeoutHint(state) {
+  if (state === "DELIVERED" || state === "READ") return "the handler must call reply; its return value is not sent";
+  return state === "UNKNOWN" ? CHECK_STATUS : "check that the recipient or a worker is running, or use a longer timeout";
 }

@@ -87,7 +87,7 @@ export class Signals {
     if (supportsQueues(attached)) {
       this.#connection.send({ watch: { own_activity: own, typing: Boolean(onTyping), presence_of: presenceOf, ...jobs, ...changes } });
     } else {
-      this.#report(new PeerLinkError("UPGRADE_PENDING", "the leader does not support signals", { retryable: true }));
+      this.#report(new PeerLinkError("UPGRADE_PENDING", "the leader does not support signals", { hint: "upgrade all routers", retryable: true }));
     }
   }
 

@@ -267,7 +267,7 @@ export class Subscription {
       this.#readMarks.delete(content);
       if (current.attempts >= this.#options.maxAttempts) current.reason ??= reasonOf(cause);
       const retryable = current.reason === undefined;
-      const error = new PeerLinkError("HANDLER_FAILED", `the handler failed on ${content.id}`, { retryable, cause });
+      const error = new PeerLinkError("HANDLER_FAILED", `the handler failed on ${content.id}`, { hint: "the handler's error is in cause", retryable, cause });
       if (retryable) throw error;
       this.#host.report(error);
     }
@@ -283,7 +283,7 @@ export class Subscription {
     const { sequence, reason, attempts } = this.#current;
     const { attached } = this.#host.connection;
     if (attached && !supportsQueues(attached)) {
-      throw new PeerLinkError("UPGRADE_PENDING", "the leader does not support rejections", { retryable: true });
+      throw new PeerLinkError("UPGRADE_PENDING", "the leader does not support rejections", { hint: "upgrade all routers", retryable: true });
     }
     try {
       await this.#host.submit({ reject_delivery: { inbox_sequence: String(sequence), failure: { reason, attempts } } });

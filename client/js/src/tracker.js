@@ -59,7 +59,7 @@ export class Tracker {
     return new Promise((resolve, reject) => {
       if (this.#failure) throw this.#failure;
       const target = { id, ...parseId(id), peer: peer?.toLowerCase(), goal };
-      const timeOut = () => finish(new PeerLinkError("TIMEOUT", `${id} is not yet ${goal}${peer ? ` for ${peer}` : ""}`, { retryable: true }));
+      const timeOut = () => finish(new PeerLinkError("TIMEOUT", `${id} is not yet ${goal}${peer ? ` for ${peer}` : ""}`, { hint: "do not send it again; it may still arrive", retryable: true }));
       const timer = timeoutMs === undefined ? undefined : setTimeout(timeOut, positive("timeoutMs", timeoutMs));
       const finish = (/** @type {unknown} */ error, recipient = "") => {
         clearTimeout(timer);
@@ -136,7 +136,7 @@ export class Tracker {
       if (found) return found;
       after = more ? recipients.at(-1)?.peer : undefined;
     } while (after);
-    throw new PeerLinkError("UNKNOWN_NAME", `${peer} is not a recipient of ${id}`);
+    throw new PeerLinkError("UNKNOWN_NAME", `${peer} is not a recipient of ${id}`, { hint: "list the recipients with http.status" });
   }
 }
 
@@ -158,6 +158,6 @@ function advance({ id, goal, finish }, { state, peer, job, reason, attempts }) {
     finish(undefined, peer);
   } else if (["LEFT", "EXPIRED", "FAILED", "CANCELLED"].includes(state)) {
     const outcome = { id, state, peer, reason, attempts };
-    finish(new PeerLinkError(state, `${id} ended as ${state} for ${peer}${reason ? `: ${reason}` : ""}`, { outcome }));
+    finish(new PeerLinkError(state, `${id} ended as ${state} for ${peer}${reason ? `: ${reason}` : ""}`, { hint: "send a new message if it is still needed", outcome }));
   }
 }

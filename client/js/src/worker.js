@@ -211,12 +211,12 @@ export class Worker {
     const finished = new Promise((resolve) => (finish = resolve));
     const giveBack = () => {
       finish({ action: "return" });
-      stop.abort(new PeerLinkError("CLOSED", "the worker is closed"));
+      stop.abort(new PeerLinkError("CLOSED", "the worker is closed", { hint: "start a new worker" }));
     };
     const timeOut = () => {
       const reason = `the job exceeded its time limit of ${this.#timeLimitMs} ms`;
       finish({ action: "release", reason });
-      stop.abort(new PeerLinkError("TIMEOUT", reason));
+      stop.abort(new PeerLinkError("TIMEOUT", reason, { hint: "raise the worker's time limit, or split the job" }));
     };
     this.#unsettled.add(giveBack);
     const endWatch = this.#host.cancellations.watch(job.id, stop);
@@ -267,7 +267,7 @@ export class Worker {
       return { action: "return" };
     } catch (cause) {
       if (isCancellation(cause, job.signal)) return { action: "release", reason: "the job was cancelled" };
-      this.#host.report(new PeerLinkError("HANDLER_FAILED", `the handler failed on ${job.id}`, { retryable: true, cause }));
+      this.#host.report(new PeerLinkError("HANDLER_FAILED", `the handler failed on ${job.id}`, { hint: "the handler's error is in cause", retryable: true, cause }));
       return { action: "release", reason: reasonOf(cause) };
     }
   }

@@ -18,6 +18,7 @@ from typing import Any
 import pytest
 
 from peerlink import AsyncClient, Client, Job, Json, Message, Retry
+from peerlink._messages import _no_reply
 
 TIMEOUT = 30
 # Loading the default authorities would take most of each test's time.
@@ -295,3 +296,10 @@ def test_the_end_of_the_program_harms_no_waiting_job(router: Router, ending: str
 
     assert (router.results, len(router.waiting)) == (["done"] * done, waiting)
     assert (ended.returncode, ended.stderr) == (0, "")
+
+
+@pytest.mark.parametrize(
+    ("state", "hint"), [("DELIVERED", "must call reply"), ("SENT", "is running"), ("FAILED", "fix the cause")]
+)
+def test_a_request_without_a_reply_has_a_hint_for_its_state(state: str, hint: str) -> None:
+    assert hint in _no_reply("q/1", {"state": state}).hint

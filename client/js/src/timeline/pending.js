@@ -42,7 +42,7 @@ export class PendingSends {
   constructor(host, saved) {
     this.#host = host;
     for (const { error, ...draft } of saved) {
-      this.#put(draft, error ? new PeerLinkError(error.code, error.message) : outcomeUnknown("the timeline was saved before its outcome"));
+      this.#put(draft, error ? new PeerLinkError(error.code, error.message, { hint: "correct the message, or discard it" }) : outcomeUnknown("the timeline was saved before its outcome"));
     }
   }
 

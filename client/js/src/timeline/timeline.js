@@ -142,7 +142,7 @@ export class Timeline {
    * @param {SendOptions} [options]
    */
   async send(content, options = {}) {
-    if (this.#closed) throw new PeerLinkError("CLOSED", "the timeline is closed");
+    if (this.#closed) throw new PeerLinkError("CLOSED", "the timeline is closed", { hint: "open a new timeline" });
     void this.loadNewest();
     // A cluster without revisions may also be too old for idempotency keys.
     return this.#pending.add(content, options, { after: this.#window.last, keyed: this.#reader.revision !== null });

@@ -64,7 +64,9 @@ class Consumer:
             raise
         except BaseException as failure:
             LOG.warning("the token function failed: %s", reason(failure))
-            raise PeerLinkError("TOKEN_UNAVAILABLE", "the token function failed", retryable=True) from failure
+            raise PeerLinkError(
+                "TOKEN_UNAVAILABLE", "the token function failed", "the function's error is in __cause__", retryable=True
+            ) from failure
 
     async def persist(self, method: str, path: str, **options: Any) -> Json:
         """Repeats a request that is safe to repeat for as long as the cluster is unavailable, or until the loop stops."""

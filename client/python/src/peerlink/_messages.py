@@ -182,9 +182,17 @@ class MessageCalls:
 def _no_reply(id: str, answer: Json) -> NoReplyError:
     state = "CANCELLED" if answer.get("cancelled") else answer["state"]
     error = (
-        NoReplyError("REQUEST_FAILED", answer.get("reason", ""), problem=answer)
+        NoReplyError("REQUEST_FAILED", answer.get("reason", ""), "fix the cause before you repeat the request", problem=answer)
         if state == "FAILED"
-        else NoReplyError("NO_REPLY", f"no reply arrived; the request is {state}", problem=answer)
+        else NoReplyError("NO_REPLY", f"no reply arrived; the request is {state}", _no_reply_hint(state), problem=answer)
     )
     error.id, error.state = id, state
     return error
+
+
+def _no_reply_hint(state: str) -> str:
+    if state in ("DELIVERED", "READ"):
+        return "the handler must call reply; its return value is not sent"
+    if state in ("CANCELLED", "LEFT"):
+        return "send a new request if you still need a reply"
+    return "check that the recipient or a worker is running, or use a longer timeout"

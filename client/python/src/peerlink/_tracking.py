@@ -24,11 +24,13 @@ async def wait_for_state(pages: StatusPages, id: str, goal: str, peer: str | Non
     except TimeoutError:
         if not limit.expired():
             raise
-        raise PeerLinkError("TIMEOUT", f"{id} is not yet {goal}", retryable=True) from None
+        raise PeerLinkError(
+            "TIMEOUT", f"{id} is not yet {goal}", "do not send it again; it may still arrive", retryable=True
+        ) from None
     if found.state in _ENDS:
         message = f"{id} ended as {found.state} for {found.peer}" + (f": {found.reason}" if found.reason else "")
         outcome = {"id": id, "state": found.state, "peer": found.peer, "reason": found.reason}
-        raise PeerLinkError(_ENDS[found.state], message, problem=outcome)
+        raise PeerLinkError(_ENDS[found.state], message, "send a new message if it is still needed", problem=outcome)
     return found
 
 
@@ -43,7 +45,9 @@ async def _poll(pages: StatusPages, goal: str, peer: str | None) -> Recipient | 
             raise ValueError(f"{status.id} does not have exactly one recipient, so name a peer")
         while not (found := [each for each in status.recipients if peer is None or each.peer == peer.lower()]):
             if not status.more or not status.recipients:
-                raise PeerLinkError("UNKNOWN_NAME", f"{peer} is not a recipient of {status.id}")
+                raise PeerLinkError(
+                    "UNKNOWN_NAME", f"{peer} is not a recipient of {status.id}", "list the recipients with status"
+                )
             status = await pages(status.recipients[-1].peer)
         return found[0] if found[0].state in (goal, "READ", *_ENDS) else None
     except PeerLinkError as error:

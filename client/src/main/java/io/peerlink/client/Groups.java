@@ -35,7 +35,10 @@ public final class Groups {
                     group.length() > SessionClient.NAME_LENGTH_MAX
                             ? PendingRequest.badName()
                             : new PeerLinkException(
-                                    ErrorCode.BAD_REQUEST, "the title is too long (limit 100 characters)", "", false));
+                                    ErrorCode.BAD_REQUEST,
+                                    "the title is too long (limit 100 characters)",
+                                    "Shorten the title.",
+                                    false));
         }
         return client.submitWhenSupported(Request.newBuilder()
                 .setCreateGroup(CreateGroup.newBuilder()

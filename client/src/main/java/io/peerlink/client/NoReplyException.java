@@ -20,10 +20,22 @@ public final class NoReplyException extends PeerLinkException {
             MessageId requestId,
             MessageStatus.@Nullable State state,
             @Nullable Failure failure) {
-        super(code, message, "", false);
+        super(code, message, hint(state), false);
         this.requestId = requestId.toString();
         this.state = state;
         this.failure = failure;
+    }
+
+    private static String hint(MessageStatus.@Nullable State state) {
+        if (state == null) {
+            return "Check the status of the request before you repeat it.";
+        }
+        return switch (state) {
+            case DELIVERED, READ -> "The handler must call reply. Returning from it only confirms the request.";
+            case SENT, EXPIRED -> "Check that the recipient or a worker is running, or use a longer timeout.";
+            case FAILED -> "Fix the cause before you repeat the request.";
+            case LEFT, CANCELLED -> "Send a new request if you still need a reply.";
+        };
     }
 
     /** Returns the request's id, for {@link PeerLinkClient#status}. */

@@ -240,7 +240,7 @@ public final class OutgoingMessage {
                     ErrorCode.BAD_CONTENT_TYPE,
                     "the content type is too long: " + contentType.length() + " characters (limit "
                             + CONTENT_TYPE_LENGTH_MAX + ")",
-                    "",
+                    "Use a media type such as application/json, and put details in headers.",
                     false));
         }
         return body.length > bodyBytesMax

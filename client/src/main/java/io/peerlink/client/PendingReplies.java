@@ -79,7 +79,7 @@ final class PendingReplies {
                 return CompletableFuture.failedFuture(new PeerLinkException(
                         ErrorCode.WINDOW_FULL,
                         "not sent: too many requests wait for a reply (limit " + PENDING_MAX + ")",
-                        "",
+                        "Wait for earlier requests to end.",
                         true));
             }
             unidentified.add(pending);
@@ -268,7 +268,7 @@ final class PendingReplies {
             pending.future.completeExceptionally(new PeerLinkException(
                     ErrorCode.OUTCOME_UNKNOWN,
                     "no leader accepted the request in time; it may still be sent",
-                    "",
+                    "Check the history before you repeat the request.",
                     false));
         }
         if (pending.call != null) {

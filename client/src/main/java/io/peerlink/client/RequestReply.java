@@ -78,7 +78,7 @@ final class RequestReply implements Replies {
                     ErrorCode.UNVERIFIED_REPLY,
                     "reply " + reply.id() + " is not a verified answer to " + received.request() + " (encryption: "
                             + reply.encryption() + ")",
-                    "",
+                    "Do not trust the reply. The responder must enable end-to-end encryption.",
                     false);
         }
         return reply;

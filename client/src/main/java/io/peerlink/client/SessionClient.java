@@ -446,7 +446,10 @@ final class SessionClient implements PeerLinkClient {
     private CompletableFuture<ReadMark> markRead(String conversation, long upTo) {
         if (conversation.length() > CONVERSATION_LENGTH_MAX) {
             return CompletableFuture.failedFuture(new PeerLinkException(
-                    ErrorCode.UNKNOWN_CONVERSATION, "no such conversation, or you are not a participant", "", false));
+                    ErrorCode.UNKNOWN_CONVERSATION,
+                    "no such conversation, or you are not a participant",
+                    "List your conversations with chat().conversations.",
+                    false));
         }
         return parts.session().markRead(conversation, upTo, parts.inbox().neededFor(conversation, upTo));
     }
@@ -584,7 +587,9 @@ final class SessionClient implements PeerLinkClient {
     }
 
     private void end() {
-        parts.receipts().close(new PeerLinkException(ErrorCode.CLIENT_CLOSED, "this client was closed", "", false));
+        parts.receipts()
+                .close(new PeerLinkException(
+                        ErrorCode.CLIENT_CLOSED, "this client was closed", "Build a new client.", false));
     }
 
     static String fold(String name) {

@@ -54,7 +54,10 @@ public final class Timeline {
                         .filter(message -> message.id().sequence() == sequence)
                         .findFirst()
                         .orElseThrow(() -> new PeerLinkException(
-                                ErrorCode.UNKNOWN_MESSAGE, "the history has no message " + id, "", false)));
+                                ErrorCode.UNKNOWN_MESSAGE,
+                                "the history has no message " + id,
+                                "Check the id. Routers delete messages after the retention period.",
+                                false)));
     }
 
     /**

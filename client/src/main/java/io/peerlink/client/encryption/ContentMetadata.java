@@ -56,7 +56,8 @@ public record ContentMetadata(List<Header> headers, String inReplyTo) {
     /** Applies the routers' limits, which they cannot enforce for a sealed message. */
     public Optional<PeerLinkException> validate() {
         if (inReplyTo.length() > ID_LENGTH_MAX) {
-            return Optional.of(new PeerLinkException(ErrorCode.BAD_ID, "in_reply_to is not a message id", "", false));
+            return Optional.of(new PeerLinkException(
+                    ErrorCode.BAD_ID, "in_reply_to is not a message id", "An id looks like alice~bob/17.", false));
         }
         long bytes = 0;
         for (Header header : headers) {
@@ -75,6 +76,7 @@ public record ContentMetadata(List<Header> headers, String inReplyTo) {
     }
 
     private static Optional<PeerLinkException> badHeaders(String message) {
-        return Optional.of(new PeerLinkException(ErrorCode.BAD_HEADERS, message, "", false));
+        return Optional.of(new PeerLinkException(
+                ErrorCode.BAD_HEADERS, message, "Correct the headers, or move the data into the body.", false));
     }
 }

@@ -102,7 +102,7 @@ public final class EndToEnd {
             return CompletableFuture.failedFuture(new PeerLinkException(
                     ErrorCode.BAD_CONTENT_TYPE,
                     "the content type must be at most 127 printable ASCII characters and must not be " + Opener.SEALED,
-                    "",
+                    "Use a media type such as application/json.",
                     false));
         }
         return recipient(to).thenApply(key -> {
@@ -110,7 +110,11 @@ public final class EndToEnd {
                 return sealer.seal(dependencies.cluster().get(), to, key, contentType, body, metadata);
             } catch (GeneralSecurityException e) {
                 throw new PeerLinkException(
-                        ErrorCode.FORGED_KEY, "the encryption key published by " + to + " is invalid", "", false, e);
+                        ErrorCode.FORGED_KEY,
+                        "the encryption key published by " + to + " is invalid",
+                        "Ask the peer to publish its key again, and compare safety numbers.",
+                        false,
+                        e);
             }
         });
     }
@@ -162,7 +166,7 @@ public final class EndToEnd {
                                 throw new PeerLinkException(
                                         ErrorCode.NO_ENCRYPTION_KEY,
                                         peer + " has no key because an operator locked the name",
-                                        "",
+                                        "Try again after the peer has registered a new key.",
                                         true);
                             }
                             return new PublishedKeys(peer, keys);

@@ -151,7 +151,12 @@ public final class Identity {
             signature.update(bytes);
             return signature.sign();
         } catch (GeneralSecurityException e) {
-            throw new PeerLinkException(ErrorCode.BAD_IDENTITY, "cannot sign with the key of " + name, "", false, e);
+            throw new PeerLinkException(
+                    ErrorCode.BAD_IDENTITY,
+                    "cannot sign with the key of " + name,
+                    "Restore the key file from a backup.",
+                    false,
+                    e);
         }
     }
 

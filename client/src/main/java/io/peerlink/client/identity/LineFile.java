@@ -246,7 +246,7 @@ public final class LineFile {
         return new PeerLinkException(
                 ErrorCode.BAD_IDENTITY,
                 "the list of " + what + " " + file + " " + problem + ": " + e.getMessage(),
-                "",
+                "Check the permissions of the file and of its directory, and the free disk space.",
                 false,
                 e);
     }

@@ -104,7 +104,7 @@ public final class Inbox {
             throw new IllegalStateException("this client has already subscribed");
         }
         if (stopped) {
-            throw new PeerLinkException(ErrorCode.CLIENT_CLOSED, "the client is closed", "", false);
+            throw new PeerLinkException(ErrorCode.CLIENT_CLOSED, "the client is closed", "Build a new client.", false);
         }
         options = how;
         handler = Objects.requireNonNull(messages, "handler");

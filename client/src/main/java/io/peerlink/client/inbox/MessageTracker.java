@@ -110,19 +110,23 @@ final class MessageTracker implements DeliveryTracker {
             future.completeExceptionally(cancelled());
         } else {
             future.completeExceptionally(new PeerLinkException(
-                    ErrorCode.MESSAGE_EXPIRED, "job " + id + " expired before a worker confirmed it", "", false));
+                    ErrorCode.MESSAGE_EXPIRED,
+                    "job " + id + " expired before a worker confirmed it",
+                    "Check that the queue has workers, or use a longer time to live.",
+                    false));
         }
     }
 
     private PeerLinkException cancelled() {
-        return new PeerLinkException(ErrorCode.MESSAGE_CANCELLED, id + " was cancelled", "", false);
+        return new PeerLinkException(
+                ErrorCode.MESSAGE_CANCELLED, id + " was cancelled", "Send a new message if it is still needed.", false);
     }
 
     private PeerLinkException failed(Receipt receipt) {
         return new PeerLinkException(
                 ErrorCode.MESSAGE_FAILED,
                 Failures.describe(id, receipt.peer(), receipt.failure().orElseThrow()),
-                "",
+                "Fix the cause, and then send the message again or retry the dead letter.",
                 false);
     }
 
@@ -190,8 +194,11 @@ final class MessageTracker implements DeliveryTracker {
         boolean job = status.job().isPresent();
         if (!job) {
             openWorker()
-                    .ifPresent(future -> future.completeExceptionally(
-                            new PeerLinkException(ErrorCode.NOT_A_QUEUE, id + " is not a job", "", false)));
+                    .ifPresent(future -> future.completeExceptionally(new PeerLinkException(
+                            ErrorCode.NOT_A_QUEUE,
+                            id + " is not a job",
+                            "Wait for a named recipient instead.",
+                            false)));
         } else if (status.recipients().stream().allMatch(recipient -> recipient.state() == MessageStatus.State.SENT)) {
             // Any worker may still become the recipient.
             return;
@@ -206,7 +213,10 @@ final class MessageTracker implements DeliveryTracker {
         }
         openFutures(peer -> !recipients.contains(peer))
                 .forEach(future -> future.completeExceptionally(new PeerLinkException(
-                        ErrorCode.UNKNOWN_NAME, "the peer is not a recipient of " + id, "", false)));
+                        ErrorCode.UNKNOWN_NAME,
+                        "the peer is not a recipient of " + id,
+                        "List the recipients with status(id).",
+                        false)));
     }
 
     void failOpen(PeerLinkException error) {
@@ -284,12 +294,15 @@ final class MessageTracker implements DeliveryTracker {
             case CANCELLED -> future.completeExceptionally(cancelled());
             case LEFT ->
                 future.completeExceptionally(new PeerLinkException(
-                        ErrorCode.RECIPIENT_LEFT, receipt.peer() + " left the group before delivery", "", false));
+                        ErrorCode.RECIPIENT_LEFT,
+                        receipt.peer() + " left the group before delivery",
+                        "Send the peer a direct message if it still needs one.",
+                        false));
             case EXPIRED ->
                 future.completeExceptionally(new PeerLinkException(
                         ErrorCode.MESSAGE_EXPIRED,
                         "the message expired before " + receipt.peer() + " received it",
-                        "",
+                        "Send it again with a longer time to live.",
                         false));
         }
     }

@@ -412,7 +412,7 @@ public final class QueueWorker implements Worker {
             PeerLinkException reason = new PeerLinkException(
                     ErrorCode.REQUEST_TIMED_OUT,
                     "the job exceeded its time limit of " + limit.toMillis() + " ms",
-                    "",
+                    "Raise the time limit in WorkOptions, or split the job.",
                     false);
             job.abort(reason);
             job.lease().finish(job.finish(reason));
@@ -441,7 +441,10 @@ public final class QueueWorker implements Worker {
                 .map(Run::job)
                 .filter(job -> job.sequence() == sequence)
                 .forEach(job -> job.abort(new PeerLinkException(
-                        ErrorCode.MESSAGE_CANCELLED, "job " + job.id() + " was cancelled", "", false)));
+                        ErrorCode.MESSAGE_CANCELLED,
+                        "job " + job.id() + " was cancelled",
+                        "Stop working on the job.",
+                        false)));
     }
 
     void abortJobsOf(Lease lease, PeerLinkException reason) {
@@ -572,7 +575,9 @@ public final class QueueWorker implements Worker {
         abandonedHandlers = true;
         running.forEach((thread, run) -> {
             if (!run.job().isFinished()) {
-                run.job().abort(new PeerLinkException(ErrorCode.CLIENT_CLOSED, "the worker was closed", "", false));
+                run.job()
+                        .abort(new PeerLinkException(
+                                ErrorCode.CLIENT_CLOSED, "the worker was closed", "Start a new worker.", false));
                 giveBack(run.job());
                 thread.interrupt();
             }

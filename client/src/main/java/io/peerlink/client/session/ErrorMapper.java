@@ -46,9 +46,22 @@ public final class ErrorMapper {
         return switch (status.getCode()) {
             case UNAVAILABLE, DEADLINE_EXCEEDED, CANCELLED, ABORTED ->
                 new PeerLinkException(ErrorCode.UNAVAILABLE, message, "", true, failure);
-            case RESOURCE_EXHAUSTED -> new PeerLinkException(ErrorCode.OVERLOADED, message, "", true, failure);
-            case UNAUTHENTICATED -> new PeerLinkException(ErrorCode.UNAUTHENTICATED, message, "", true, failure);
-            case PERMISSION_DENIED -> new PeerLinkException(ErrorCode.NOT_PERMITTED, message, "", false, failure);
+            case RESOURCE_EXHAUSTED ->
+                new PeerLinkException(ErrorCode.OVERLOADED, message, "Try again later.", true, failure);
+            case UNAUTHENTICATED ->
+                new PeerLinkException(
+                        ErrorCode.UNAUTHENTICATED,
+                        message,
+                        "Check the credential, and any proxy in front of the routers.",
+                        true,
+                        failure);
+            case PERMISSION_DENIED ->
+                new PeerLinkException(
+                        ErrorCode.NOT_PERMITTED,
+                        message,
+                        "Check the credential, and any proxy in front of the routers.",
+                        false,
+                        failure);
             case UNIMPLEMENTED ->
                 new PeerLinkException(
                         ErrorCode.PROTOCOL_VIOLATION,

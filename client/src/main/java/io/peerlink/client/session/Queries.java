@@ -120,7 +120,10 @@ public final class Queries {
                 rpc, request, nanoTime.getAsLong() + settings.requestTimeout().toNanos(), completeOn);
         if (open.size() >= OPEN_MAX) {
             query.fail(new PeerLinkException(
-                    ErrorCode.WINDOW_FULL, "too many concurrent queries (limit " + OPEN_MAX + ")", "", true));
+                    ErrorCode.WINDOW_FULL,
+                    "too many concurrent queries (limit " + OPEN_MAX + ")",
+                    "Wait for earlier queries to complete.",
+                    true));
             return query.future;
         }
         open.add(query);

@@ -550,7 +550,8 @@ public final class Session implements InboxHost, LeaderSearch.Owner, LiveStream.
         if (state instanceof SessionState.Closed) {
             return;
         }
-        PeerLinkException error = new PeerLinkException(ErrorCode.CLIENT_CLOSED, "this client was closed", "", false);
+        PeerLinkException error =
+                new PeerLinkException(ErrorCode.CLIENT_CLOSED, "this client was closed", "Build a new client.", false);
         liveStream().ifPresent(stream -> stream.connection().close());
         state = new SessionState.Closed(error);
         search.stop();
