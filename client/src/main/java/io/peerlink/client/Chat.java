@@ -3,6 +3,7 @@ package io.peerlink.client;
 import io.peerlink.client.encryption.Opener;
 import io.peerlink.client.session.Queries;
 import io.peerlink.client.session.Rpc;
+import io.peerlink.client.session.ViewMapper;
 import io.peerlink.protocol.v1.ClearReactionRequest;
 import io.peerlink.protocol.v1.ConversationSummary;
 import io.peerlink.protocol.v1.GetPresenceRequest;
@@ -84,7 +85,7 @@ public final class Chat {
                 summary.getDisplayName(),
                 summary.getRevision(),
                 summary.getMuted(),
-                Reads.time(summary.getMutedUntilMs()));
+                ViewMapper.time(summary.getMutedUntilMs()));
     }
 
     /** Returns the queries for a conversation, which is named by the other peer, the group or its id. */
@@ -210,8 +211,9 @@ public final class Chat {
                 .addAllPeers(peers.stream().map(SessionClient::fold).toList())
                 .build();
         return queries.call(Rpc.GET_PRESENCE, request)
-                .thenApply(response ->
-                        response.getPeersList().stream().map(Presence::of).toList());
+                .thenApply(response -> response.getPeersList().stream()
+                        .map(ViewMapper::presence)
+                        .toList());
     }
 
     /** Hides this peer's presence and typing from all other peers, or shows them again. */
@@ -255,8 +257,11 @@ public final class Chat {
     private CompletableFuture<Void> setProfile(SetProfile.Builder change) {
         Request request = Request.newBuilder().setSetProfile(change).build();
         return request.getSerializedSize() > PROFILE_BYTES_MAX
-                ? CompletableFuture.failedFuture(
-                        new PeerLinkException(ErrorCode.BAD_PROFILE, "the profile is too large", "", false))
+                ? CompletableFuture.failedFuture(new PeerLinkException(
+                        ErrorCode.BAD_PROFILE,
+                        "the profile is too large",
+                        "Shorten its texts, or use fewer tags.",
+                        false))
                 : client.submitWhenSupported(request);
     }
 

@@ -3,6 +3,7 @@ package io.peerlink.client;
 import io.peerlink.client.encryption.Opener;
 import io.peerlink.client.inbox.MessageForm;
 import io.peerlink.client.session.Session;
+import io.peerlink.client.session.ViewMapper;
 import io.peerlink.protocol.v1.Signal;
 import io.peerlink.protocol.v1.Typing;
 import io.peerlink.protocol.v1.Watch;
@@ -76,7 +77,7 @@ final class ChatSignals {
                 Typing typing = signal.getTyping();
                 call(() -> target.onTyping(typing.getConversation(), typing.getPeer(), !typing.getStopped()));
             }
-            case PRESENCE -> call(() -> target.onPresence(Presence.of(signal.getPresence())));
+            case PRESENCE -> call(() -> target.onPresence(ViewMapper.presence(signal.getPresence())));
             case CHANGED -> call(() -> target.onChanged(signal.getChanged().getConversation()));
             case GROUP_CHANGED ->
                 call(() -> target.onGroupChanged(signal.getGroupChanged().getConversation()));

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import io.peerlink.client.encryption.Opener;
 import io.peerlink.client.session.Queries;
 import io.peerlink.client.session.Rpc;
+import io.peerlink.client.session.ViewMapper;
 import io.peerlink.protocol.v1.EditMessageRequest;
 import java.time.Instant;
 import java.util.Optional;
@@ -27,7 +28,7 @@ record Edits(SessionClient client, Queries queries) {
                 .build();
         return requirePlain(id)
                 .thenCompose(plain -> queries.call(Rpc.EDIT_MESSAGE, request))
-                .thenApply(edited -> Reads.time(edited.getEditedAtMs()));
+                .thenApply(edited -> ViewMapper.time(edited.getEditedAtMs()));
     }
 
     private CompletableFuture<Void> requirePlain(MessageId id) {

@@ -3,6 +3,7 @@ package io.peerlink.client;
 import io.peerlink.client.encryption.Opened;
 import io.peerlink.client.encryption.Opener;
 import io.peerlink.client.inbox.MessageForm;
+import io.peerlink.client.session.ViewMapper;
 import io.peerlink.protocol.v1.Messages;
 import io.peerlink.protocol.v1.StateCounts;
 import java.time.Instant;
@@ -82,7 +83,7 @@ public final class HistoryMessage {
 
     /** Returns when the sender last replaced the body, or empty if it has not. */
     public Optional<Instant> editedAt() {
-        return Reads.time(run.getEditedAtMs());
+        return ViewMapper.time(run.getEditedAtMs());
     }
 
     /** Returns the reactions in the order of their first use. Only the history and its changes have them. */

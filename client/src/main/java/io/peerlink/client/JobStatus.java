@@ -1,6 +1,5 @@
 package io.peerlink.client;
 
-import io.peerlink.protocol.v1.JobAttempt;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -113,42 +112,5 @@ public record JobStatus(
         public Attempt(String worker, Instant startedAt, Optional<Instant> endedAt, Result result, String reason) {
             this(worker, startedAt, endedAt, result, reason, "");
         }
-    }
-
-    static JobStatus of(String queue, io.peerlink.protocol.v1.JobStatus job, boolean reportsCancellations) {
-        State state = switch (job.getState()) {
-            case JOB_READY, JOB_BLOCKED, JOB_STATE_UNSPECIFIED, UNRECOGNIZED -> State.READY;
-            case JOB_DELAYED -> State.DELAYED;
-            case JOB_LEASED -> State.LEASED;
-            case JOB_CONFIRMED -> State.CONFIRMED;
-            case JOB_DEAD -> State.DEAD;
-            case JOB_FAILED -> State.FAILED;
-            case JOB_EXPIRED -> job.getCancelled() && reportsCancellations ? State.CANCELLED : State.EXPIRED;
-        };
-        return new JobStatus(
-                state,
-                job.getAttempts(),
-                job.getHistoryList().stream().map(JobStatus::attempt).toList(),
-                Reads.time(job.getUntilMs()),
-                job.getCancelRequested(),
-                job.getBlockedBy() == 0 ? Optional.empty() : Optional.of(new MessageId(queue, job.getBlockedBy())),
-                Optional.of(job.getOrderKey()).filter(key -> !key.isEmpty()));
-    }
-
-    private static Attempt attempt(JobAttempt attempt) {
-        Result result = switch (attempt.getResult()) {
-            case ATTEMPT_IN_PROGRESS -> Result.IN_PROGRESS;
-            case ATTEMPT_CONFIRMED -> Result.CONFIRMED;
-            case ATTEMPT_RELEASED, UNRECOGNIZED -> Result.RELEASED;
-            case ATTEMPT_REJECTED -> Result.REJECTED;
-            case ATTEMPT_TIMED_OUT -> Result.TIMED_OUT;
-        };
-        return new Attempt(
-                attempt.getWorker(),
-                Instant.ofEpochMilli(attempt.getStartedAtMs()),
-                Reads.time(attempt.getEndedAtMs()),
-                result,
-                attempt.getReason(),
-                attempt.getInstance());
     }
 }

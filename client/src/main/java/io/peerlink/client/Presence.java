@@ -20,13 +20,4 @@ public record Presence(String peer, State state, Optional<Instant> lastSeen) {
         /** The peer has disconnected. */
         OFFLINE
     }
-
-    static Presence of(io.peerlink.protocol.v1.Presence presence) {
-        State state = switch (presence.getState()) {
-            case PRESENCE_ONLINE -> State.ONLINE;
-            case PRESENCE_OFFLINE -> State.OFFLINE;
-            case PRESENCE_UNKNOWN, UNRECOGNIZED -> State.UNKNOWN;
-        };
-        return new Presence(presence.getPeer(), state, Reads.time(presence.getLastSeenMs()));
-    }
 }

@@ -1,7 +1,5 @@
 package io.peerlink.client;
 
-import io.peerlink.protocol.v1.QueueSettings;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -81,33 +79,5 @@ public record QueueInfo(
         public Totals(long sent, long confirmed, long failed, long expired) {
             this(sent, confirmed, failed, expired, 0);
         }
-    }
-
-    static QueueInfo of(io.peerlink.protocol.v1.QueueInfo info) {
-        QueueSettings settings = info.getSettings();
-        return new QueueInfo(
-                info.getQueue(),
-                new QueueOptions(
-                        settings.getMaxAttempts(),
-                        Duration.ofMillis(settings.getLeaseMs()),
-                        Duration.ofMillis(settings.getBackoffMs()),
-                        info.getPrivate(),
-                        settings.getBlockOnDead()),
-                info.getMembers(),
-                info.getWorkers(),
-                info.getReady(),
-                info.getDelayed(),
-                info.getLeased(),
-                info.getDead(),
-                new Totals(
-                        info.getSentTotal(),
-                        info.getConfirmedTotal(),
-                        info.getFailedTotal(),
-                        info.getExpiredTotal(),
-                        info.getCancelledTotal()),
-                Reads.time(info.getOldestReadyAtMs()),
-                info.getPaused(),
-                info.getScheduled(),
-                info.getBlocked());
     }
 }

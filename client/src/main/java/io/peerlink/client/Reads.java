@@ -1,10 +1,10 @@
 package io.peerlink.client;
 
 import io.peerlink.client.encryption.Opener;
-import io.peerlink.client.inbox.Failures;
 import io.peerlink.client.inbox.ReceiptBook;
 import io.peerlink.client.session.Queries;
 import io.peerlink.client.session.Rpc;
+import io.peerlink.client.session.ViewMapper;
 import io.peerlink.protocol.v1.GetHistoryRequest;
 import io.peerlink.protocol.v1.GetHistoryResponse;
 import io.peerlink.protocol.v1.GetStatusRequest;
@@ -14,16 +14,12 @@ import io.peerlink.protocol.v1.ListGroupsRequest;
 import io.peerlink.protocol.v1.ListInvitationsRequest;
 import io.peerlink.protocol.v1.ListMembersRequest;
 import io.peerlink.protocol.v1.ListPendingRequest;
-import io.peerlink.protocol.v1.ListPendingResponse;
 import io.peerlink.protocol.v1.ListQueuesRequest;
 import io.peerlink.protocol.v1.MessageSelection;
-import io.peerlink.protocol.v1.RecipientState;
-import io.peerlink.protocol.v1.RecipientStatus;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Function;
@@ -81,48 +77,14 @@ final class Reads {
 
     private CompletableFuture<MessageStatus> addPage(
             MessageId id, GetStatusRequest request, GetStatusResponse page, List<MessageStatus.RecipientStatus> items) {
-        page.getRecipientsList().forEach(recipient -> items.add(recipientStatus(recipient)));
+        page.getRecipientsList()
+                .forEach(recipient -> items.add(
+                        ViewMapper.recipient(recipient, receipts.reportsFailures(), receipts.reportsCancellations())));
         if (hasNextPage(page.getMore(), page.getRecipientsCount())) {
             String last = items.get(items.size() - 1).peer();
             return status(id, request.toBuilder().setAfterPeer(last).build(), items);
         }
-        return CompletableFuture.completedFuture(status(id, page, items));
-    }
-
-    private MessageStatus status(MessageId id, GetStatusResponse page, List<MessageStatus.RecipientStatus> items) {
-        return new MessageStatus(
-                id,
-                page.getSender(),
-                new MessageStatus.LogPlace(page.getLogTerm(), page.getLogIndex()),
-                Instant.ofEpochMilli(page.getSentAtMs()),
-                Instant.ofEpochMilli(page.getExpiresAtMs()),
-                items,
-                page.hasJob()
-                        ? Optional.of(JobStatus.of(id.conversation(), page.getJob(), receipts.reportsCancellations()))
-                        : Optional.empty(),
-                page.getRetracted());
-    }
-
-    private MessageStatus.RecipientStatus recipientStatus(RecipientStatus recipient) {
-        MessageStatus.State state = switch (recipient.getState()) {
-            case STATE_SENT, RECIPIENT_STATE_UNSPECIFIED, UNRECOGNIZED -> MessageStatus.State.SENT;
-            case STATE_DELIVERED -> MessageStatus.State.DELIVERED;
-            case STATE_READ -> MessageStatus.State.READ;
-            case STATE_LEFT -> MessageStatus.State.LEFT;
-            case STATE_EXPIRED ->
-                recipient.getCancelled() && receipts.reportsCancellations()
-                        ? MessageStatus.State.CANCELLED
-                        : MessageStatus.State.EXPIRED;
-            case STATE_FAILED -> receipts.reportsFailures() ? MessageStatus.State.FAILED : MessageStatus.State.EXPIRED;
-        };
-        return new MessageStatus.RecipientStatus(
-                recipient.getPeer(),
-                state,
-                Instant.ofEpochMilli(recipient.getAtMs()),
-                time(recipient.getDeliveredAtMs()),
-                recipient.getState() == RecipientState.STATE_FAILED
-                        ? Optional.of(Failures.of(recipient.getFailure()))
-                        : Optional.empty());
+        return CompletableFuture.completedFuture(ViewMapper.status(id, page, items, receipts.reportsCancellations()));
     }
 
     static int pageSize(int limit) {
@@ -132,24 +94,11 @@ final class Reads {
         return limit;
     }
 
-    /** Converts a protocol time, in which 0 means none. */
-    static Optional<Instant> time(long epochMillis) {
-        return epochMillis == 0 ? Optional.empty() : Optional.of(Instant.ofEpochMilli(epochMillis));
-    }
-
     CompletableFuture<PendingMessages> pending(String peer) {
         return queries.call(
                         Rpc.LIST_PENDING,
                         ListPendingRequest.newBuilder().setPeer(peer).build())
-                .thenApply(Reads::pending);
-    }
-
-    private static PendingMessages pending(ListPendingResponse answer) {
-        List<PendingMessages.Entry> oldest = answer.getOldestList().stream()
-                .map(entry -> new PendingMessages.Entry(
-                        new MessageId(entry.getConversation(), entry.getSequence()), entry.getSender()))
-                .toList();
-        return new PendingMessages(answer.getCount(), answer.getMore(), oldest);
+                .thenApply(ViewMapper::pending);
     }
 
     CompletableFuture<HistoryPage> history(String conversation, long before, int limit) {
@@ -211,7 +160,7 @@ final class Reads {
                                 .setPageSize(PAGE)
                                 .build()),
                 page -> new Rows<>(
-                        page.getQueuesList().stream().map(QueueInfo::of).toList(), page.getMore()),
+                        page.getQueuesList().stream().map(ViewMapper::queue).toList(), page.getMore()),
                 QueueInfo::name);
     }
 

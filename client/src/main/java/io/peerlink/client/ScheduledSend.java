@@ -1,6 +1,7 @@
 package io.peerlink.client;
 
 import io.peerlink.client.encryption.Opener;
+import io.peerlink.client.session.ViewMapper;
 import io.peerlink.protocol.v1.ScheduledMessage;
 import java.util.Map;
 import java.util.Optional;
@@ -13,7 +14,7 @@ public final class ScheduledSend {
     private final HistoryMessage message;
 
     ScheduledSend(ScheduledMessage scheduled) {
-        this.schedule = Schedule.of(scheduled);
+        this.schedule = ViewMapper.schedule(scheduled);
         this.message = HistoryMessage.of(scheduled.getMessage(), Opener.none())
                 .findFirst()
                 .orElseThrow(() -> new PeerLinkException(

@@ -2,6 +2,7 @@ package io.peerlink.client;
 
 import io.peerlink.client.session.Queries;
 import io.peerlink.client.session.Rpc;
+import io.peerlink.client.session.ViewMapper;
 import io.peerlink.protocol.v1.ListScheduledRequest;
 import io.peerlink.protocol.v1.ListScheduledResponse;
 import io.peerlink.protocol.v1.ScheduleSelection;
@@ -57,7 +58,8 @@ public final class Schedules {
     }
 
     private static CompletableFuture<Schedule> badSchedule(String message) {
-        return CompletableFuture.failedFuture(new PeerLinkException(ErrorCode.BAD_SCHEDULE, message, "", false));
+        return CompletableFuture.failedFuture(new PeerLinkException(
+                ErrorCode.BAD_SCHEDULE, message, "Choose a time within the next 365 days.", false));
     }
 
     /**
@@ -85,12 +87,15 @@ public final class Schedules {
                 .build();
         return queries.call(rpc, request)
                 .thenApply(page -> new Page<>(
-                        page.getScheduledList().stream().map(Schedule::of).toList(), page.getCursor()));
+                        page.getScheduledList().stream()
+                                .map(ViewMapper::schedule)
+                                .toList(),
+                        page.getCursor()));
     }
 
     /** Returns a schedule that is pending, or that ended within the history's retention. Fails with UNKNOWN_SCHEDULE. */
     public CompletableFuture<Schedule> get(long id) {
-        return queries.call(Rpc.GET_SCHEDULED, selection(id)).thenApply(Schedule::of);
+        return queries.call(Rpc.GET_SCHEDULED, selection(id)).thenApply(ViewMapper::schedule);
     }
 
     /**
@@ -98,7 +103,7 @@ public final class Schedules {
      * {@link PeerLinkClient#cancel} then. Fails with UNKNOWN_SCHEDULE.
      */
     public CompletableFuture<Schedule> cancel(long id) {
-        return queries.call(Rpc.CANCEL_SCHEDULED, selection(id)).thenApply(Schedule::of);
+        return queries.call(Rpc.CANCEL_SCHEDULED, selection(id)).thenApply(ViewMapper::schedule);
     }
 
     private static ScheduleSelection selection(long id) {

@@ -12,6 +12,7 @@ import io.peerlink.client.queue.QueueWorker;
 import io.peerlink.client.session.Rpc;
 import io.peerlink.client.session.Session;
 import io.peerlink.client.session.SessionSettings;
+import io.peerlink.client.session.ViewMapper;
 import io.peerlink.protocol.v1.CreateGroup;
 import io.peerlink.protocol.v1.JoinGroup;
 import io.peerlink.protocol.v1.LeaveGroup;
@@ -302,7 +303,7 @@ final class SessionClient implements PeerLinkClient {
                                 parts.session().requestDeadline(),
                                 false)
                         .scheduled()
-                        .thenApply(Schedule::of));
+                        .thenApply(ViewMapper::schedule));
     }
 
     boolean canSeal() {

@@ -2,6 +2,7 @@ package io.peerlink.client;
 
 import io.peerlink.client.session.Queries;
 import io.peerlink.client.session.Rpc;
+import io.peerlink.client.session.ViewMapper;
 import io.peerlink.protocol.v1.SetWebhookRequest;
 import io.peerlink.protocol.v1.WebhookMode;
 import io.peerlink.protocol.v1.WebhookSecret;
@@ -57,7 +58,7 @@ public final class Webhook {
 
     /** Returns the settings and the state. This call and the next two fail with UNKNOWN_WEBHOOK if none is set. */
     public CompletableFuture<WebhookStatus> status() {
-        return queries.call(Rpc.GET_WEBHOOK, selection).thenApply(WebhookStatus::of);
+        return queries.call(Rpc.GET_WEBHOOK, selection).thenApply(ViewMapper::webhook);
     }
 
     /** Returns a new signing secret, which cannot be retrieved again. For 24 hours, posts also carry a signature with the previous one. */

@@ -1,6 +1,5 @@
 package io.peerlink.client;
 
-import io.peerlink.protocol.v1.WebhookInfo;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -42,19 +41,5 @@ public record WebhookStatus(
             Optional<Instant> lastSuccessAt,
             Optional<Instant> nextAttemptAt) {
         this(url, notifyAfter, paused, backlog, failures, lastError, lastErrorAt, lastSuccessAt, nextAttemptAt, false);
-    }
-
-    static WebhookStatus of(WebhookInfo info) {
-        return new WebhookStatus(
-                info.getUrl(),
-                Optional.of(Duration.ofMillis(info.getAfterMs())).filter(after -> !after.isZero()),
-                info.getPaused(),
-                info.getBacklog(),
-                info.getFailures(),
-                Optional.of(info.getLastError()).filter(error -> !error.isEmpty()),
-                Reads.time(info.getLastErrorAtMs()),
-                Reads.time(info.getLastSuccessAtMs()),
-                Reads.time(info.getNextAttemptAtMs()),
-                info.getUntilRead());
     }
 }

@@ -6,6 +6,7 @@ import io.peerlink.client.outbox.PendingRequest;
 import io.peerlink.client.queue.QueueWorker;
 import io.peerlink.client.session.Queries;
 import io.peerlink.client.session.Rpc;
+import io.peerlink.client.session.ViewMapper;
 import io.peerlink.protocol.v1.CreateQueue;
 import io.peerlink.protocol.v1.DeadLetterChange;
 import io.peerlink.protocol.v1.DeadLetterSelection;
@@ -69,7 +70,10 @@ public final class WorkQueue {
         // On the wire, 0 would select the default.
         if (options.maxAttempts() < 1 || leaseMs < 1 || backoffMs < 1) {
             return CompletableFuture.failedFuture(new PeerLinkException(
-                    ErrorCode.BAD_QUEUE_SETTINGS, "the attempt limit, lease and backoff must be positive", "", false));
+                    ErrorCode.BAD_QUEUE_SETTINGS,
+                    "the attempt limit, lease and backoff must be positive",
+                    "Start from QueueOptions.defaults().",
+                    false));
         }
         if (name.length() > SessionClient.NAME_LENGTH_MAX) {
             return CompletableFuture.failedFuture(PendingRequest.badName());
@@ -105,7 +109,7 @@ public final class WorkQueue {
     public CompletableFuture<QueueInfo> info() {
         return queries()
                 .call(Rpc.GET_QUEUE, GetQueueRequest.newBuilder().setQueue(name).build())
-                .thenApply(QueueInfo::of);
+                .thenApply(ViewMapper::queue);
     }
 
     /** Returns how long finished jobs are kept, or empty if the routers are too old to report it. */
@@ -117,7 +121,7 @@ public final class WorkQueue {
 
     /** Changes settings, and returns the result. Fails with BAD_QUEUE_SETTINGS. Owners and admins only (ROLE_TOO_LOW). */
     public CompletableFuture<QueueInfo> update(QueueUpdate update) {
-        return queries().call(Rpc.UPDATE_QUEUE, update.of(name)).thenApply(QueueInfo::of);
+        return queries().call(Rpc.UPDATE_QUEUE, update.of(name)).thenApply(ViewMapper::queue);
     }
 
     /** Stops leasing jobs. The queue still accepts jobs, and running jobs can finish. Fails like {@link #update}. */
@@ -163,7 +167,7 @@ public final class WorkQueue {
                         page.getJobsList().stream()
                                 .map(job -> new QueuedJob(
                                         HistoryMessage.first(job.getMessage(), Opener.none()),
-                                        JobStatus.of(name, job.getStatus(), true)))
+                                        ViewMapper.job(name, job.getStatus(), true)))
                                 .toList(),
                         page.getNextAfterSequence() == 0 ? "" : Long.toString(page.getNextAfterSequence())));
     }
@@ -179,7 +183,7 @@ public final class WorkQueue {
                 .call(Rpc.LIST_SCHEDULED_JOBS, request)
                 .thenApply(page -> new Page<>(
                         page.getScheduledList().stream()
-                                .map(job -> new ScheduledJob(job.getSender(), Schedule.of(job)))
+                                .map(job -> new ScheduledJob(job.getSender(), ViewMapper.schedule(job)))
                                 .toList(),
                         page.getCursor()));
     }
@@ -269,8 +273,11 @@ public final class WorkQueue {
     private CompletableFuture<Long> change(Rpc<DeadLetterSelection, DeadLetterChange> rpc, MessageId id) {
         return id.conversation().equals(name)
                 ? change(rpc, id.sequence(), id.sequence(), 0)
-                : CompletableFuture.failedFuture(
-                        new PeerLinkException(ErrorCode.BAD_ID, id + " is not a job of queue " + name, "", false));
+                : CompletableFuture.failedFuture(new PeerLinkException(
+                        ErrorCode.BAD_ID,
+                        id + " is not a job of queue " + name,
+                        "Use the queue that the id names.",
+                        false));
     }
 
     private CompletableFuture<Long> change(

@@ -36,6 +36,11 @@ public record OperatorClients(TrustPolicy routers, Duration timeout, String oper
                 .orElseGet(() -> new ClusterAdmin(routers.servers(), timeout, routers.trust(), key()));
     }
 
+    /** Returns true if an operator's key or token is given. */
+    public boolean hasCredential() {
+        return !operator.isEmpty() || operatorToken().isPresent();
+    }
+
     /** An operator's key takes precedence. */
     private Optional<OperatorToken> operatorToken() {
         return operator.isEmpty() ? Secrets.operatorToken().map(OperatorToken::of) : Optional.empty();

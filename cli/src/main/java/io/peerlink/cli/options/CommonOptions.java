@@ -4,6 +4,7 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import io.peerlink.cli.connect.OperatorClients;
 import io.peerlink.cli.connect.PeerClients;
+import io.peerlink.cli.connect.Secrets;
 import io.peerlink.cli.connect.TrustPolicy;
 import io.peerlink.cli.output.OutputFormat;
 import io.peerlink.cli.output.Printer;
@@ -78,7 +79,7 @@ public final class CommonOptions {
             scope = ScopeType.INHERIT,
             paramLabel = "NAME",
             defaultValue = "${PEERLINK_OPERATOR:-}",
-            description = "sign administrative calls as this operator (env PEERLINK_OPERATOR; see peerlink operator)")
+            description = "administer and inspect as this operator (env PEERLINK_OPERATOR; see peerlink operator)")
     private String operator = "";
 
     @Option(
@@ -146,6 +147,11 @@ public final class CommonOptions {
 
     public OperatorClients operators() {
         return new OperatorClients(trustPolicy(), timeout, operator);
+    }
+
+    /** Returns true if the options and the environment name an operator, but no peer. */
+    public boolean namesOnlyAnOperator() {
+        return id.isEmpty() && Secrets.peerToken().isEmpty() && operators().hasCredential();
     }
 
     private TrustPolicy trustPolicy() {

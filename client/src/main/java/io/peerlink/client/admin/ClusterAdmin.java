@@ -353,6 +353,11 @@ public final class ClusterAdmin {
         return new Recovery(this);
     }
 
+    /** Returns the queries about any message, queue or peer. */
+    public Inspection inspection() {
+        return new Inspection(this);
+    }
+
     /** Returns the progress of an erasure. Fails with UNKNOWN_NAME if none was requested. */
     public Erasure erasure(String peer) {
         GetErasureRequest request = GetErasureRequest.newBuilder().setPeer(peer).build();
@@ -557,15 +562,15 @@ public final class ClusterAdmin {
     }
 
     <T> T inspect(Function<InspectionGrpc.InspectionBlockingStub, T> task) {
-        return onLeader(leader -> call(leader, timeout, router -> task.apply(inspection(router))));
+        return onLeader(leader -> call(leader, timeout, router -> task.apply(inspectionStub(router))));
     }
 
     <T> T repair(Function<InspectionGrpc.InspectionBlockingStub, T> task) {
-        return onLeader(leader -> mutate(leader, timeout, router -> task.apply(inspection(router))));
+        return onLeader(leader -> mutate(leader, timeout, router -> task.apply(inspectionStub(router))));
     }
 
     /** Returns a stub with the same credential and deadline. */
-    private static InspectionGrpc.InspectionBlockingStub inspection(AdministrationBlockingStub router) {
+    private static InspectionGrpc.InspectionBlockingStub inspectionStub(AdministrationBlockingStub router) {
         return InspectionGrpc.newBlockingStub(router.getChannel())
                 .withDeadline(router.getCallOptions().getDeadline());
     }

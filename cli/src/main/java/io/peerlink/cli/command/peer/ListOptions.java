@@ -1,5 +1,6 @@
 package io.peerlink.cli.command.peer;
 
+import io.peerlink.cli.output.Printer;
 import io.peerlink.cli.output.Table;
 import io.peerlink.client.Page;
 import java.util.List;
@@ -28,6 +29,15 @@ final class ListOptions {
     /** Prints pages up to the limit. {@code pages} takes a cursor and a page size. */
     <T> void print(PeerTask task, BiFunction<String, Integer, CompletableFuture<Page<T>>> pages, Layout<T> layout)
             throws InterruptedException {
+        print(task.printer(), (cursor, size) -> task.await(pages.apply(cursor, size)), layout);
+    }
+
+    /** Reads one page, and blocks until it has arrived. */
+    interface Source<T> {
+        Page<T> read(String cursor, int size) throws InterruptedException;
+    }
+
+    <T> void print(Printer printer, Source<T> pages, Layout<T> layout) throws InterruptedException {
         if (limit < 1) {
             throw new IllegalArgumentException("--limit must be at least 1");
         }
@@ -35,9 +45,9 @@ final class ListOptions {
         boolean printed = false;
         String cursor = "";
         do {
-            Page<T> page = task.await(pages.apply(cursor, (int) Math.min(left, PAGE_SIZE)));
+            Page<T> page = pages.read(cursor, (int) Math.min(left, PAGE_SIZE));
             if (!page.items().isEmpty() || (!printed && !page.more())) {
-                task.printer().print(layout.of(page.items()));
+                printer.print(layout.of(page.items()));
                 printed = true;
             }
             left -= page.items().size();

@@ -50,7 +50,7 @@ final class PeerTask {
      * @param settings applies the command's own client settings
      */
     static int run(CommandSpec spec, UnaryOperator<ClientBuilder> settings, Action action) throws Exception {
-        CommonOptions options = CommonOptions.of(spec);
+        CommonOptions options = peerOptions(spec);
         CompletableFuture<Void> refusal = new CompletableFuture<>();
         try (PeerLinkClient client = options.peers()
                 .connect(builder -> settings.apply(builder).connectionListener(event -> noteRefusal(event, refusal)))) {
@@ -62,7 +62,7 @@ final class PeerTask {
     /** Runs a long-running command. It waits for the cluster without a limit, unless {@code stop} completes. */
     static int serve(CommandSpec spec, UnaryOperator<ClientBuilder> settings, Future<?> stop, Action action)
             throws Exception {
-        CommonOptions options = CommonOptions.of(spec);
+        CommonOptions options = peerOptions(spec);
         CompletableFuture<Void> refusal = new CompletableFuture<>();
         Optional<PeerClients> peers = options.peers().awaitName(stop);
         if (peers.isEmpty()) {
@@ -75,6 +75,18 @@ final class PeerTask {
             }
         }
         return ExitCode.OK.number();
+    }
+
+    private static CommonOptions peerOptions(CommandSpec spec) {
+        CommonOptions options = CommonOptions.of(spec);
+        if (options.namesOnlyAnOperator()) {
+            throw new CliException(
+                    ExitCode.USAGE,
+                    "USAGE",
+                    "no peer name given",
+                    "add --id NAME, or set PEERLINK_ID; --operator does not apply to this command");
+        }
+        return options;
     }
 
     /** Lets the client open sealed messages, unless it uses a token and so has no key. */

@@ -1,8 +1,10 @@
 package io.peerlink.cli.command.peer;
 
 import io.peerlink.cli.output.ChatTables;
+import io.peerlink.cli.output.OperatorTables;
 import io.peerlink.client.Chat;
 import io.peerlink.client.Profile;
+import io.peerlink.client.admin.Inspection;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -14,7 +16,10 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /** {@code peerlink peers}. */
-@Command(name = "peers", header = "Search the directory of peers that have a profile.")
+@Command(
+        name = "peers",
+        header = "Search the directory of peers that have a profile.",
+        description = "An operator lists all peers, with their credentials and backlogs.")
 public final class PeersCommand implements Callable<Integer> {
     @Spec
     private @Nullable CommandSpec spec;
@@ -33,7 +38,7 @@ public final class PeersCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws Exception {
-        return PeerTask.run(Objects.requireNonNull(spec), task -> {
+        return OperatorTask.runEither(Objects.requireNonNull(spec), this::listAll, task -> {
             Chat chat = task.client().chat();
             list.<Profile>print(
                     task,
@@ -44,5 +49,15 @@ public final class PeersCommand implements Callable<Integer> {
                                     page.stream().map(Profile::peer).toList())),
                             task.printer().format()));
         });
+    }
+
+    private void listAll(OperatorTask operator) throws InterruptedException {
+        if (!tag.isEmpty()) {
+            throw OperatorTask.needsPeer("--tag");
+        }
+        list.<Inspection.ListedPeer>print(
+                operator.printer(),
+                (cursor, size) -> operator.inspection().peers(prefix, cursor, size),
+                OperatorTables::peers);
     }
 }

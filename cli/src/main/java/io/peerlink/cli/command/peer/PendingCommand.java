@@ -1,5 +1,6 @@
 package io.peerlink.cli.command.peer;
 
+import io.peerlink.cli.output.Printer;
 import io.peerlink.cli.output.ResultTables;
 import io.peerlink.client.PendingMessages;
 import java.util.Objects;
@@ -22,14 +23,23 @@ public final class PendingCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws Exception {
-        return PeerTask.run(Objects.requireNonNull(spec), task -> {
-            PendingMessages pending = task.await(task.client().pending(Optional.ofNullable(peer)));
-            String whose = peer == null ? task.client().name() : peer;
-            task.printer().note(pending.count() + (pending.more() ? " or more" : "") + " waiting for " + whose);
-            task.printer().print(ResultTables.pending(pending, task.printer().format()));
-            if (pending.more() || pending.count() > pending.oldest().size()) {
-                System.err.println("hint: only the oldest " + pending.oldest().size() + " are listed");
-            }
-        });
+        return OperatorTask.runEither(
+                Objects.requireNonNull(spec),
+                operator -> {
+                    String whose = OperatorTask.requirePeer(peer);
+                    print(operator.printer(), operator.inspection().pending(whose), whose);
+                },
+                task -> print(
+                        task.printer(),
+                        task.await(task.client().pending(Optional.ofNullable(peer))),
+                        peer == null ? task.client().name() : peer));
+    }
+
+    private static void print(Printer printer, PendingMessages pending, String whose) {
+        printer.note(pending.count() + (pending.more() ? " or more" : "") + " waiting for " + whose);
+        printer.print(ResultTables.pending(pending, printer.format()));
+        if (pending.more() || pending.count() > pending.oldest().size()) {
+            System.err.println("hint: only the oldest " + pending.oldest().size() + " are listed");
+        }
     }
 }

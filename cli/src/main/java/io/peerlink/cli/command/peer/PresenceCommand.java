@@ -25,8 +25,12 @@ public final class PresenceCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws Exception {
-        return PeerTask.run(
+        return OperatorTask.runEither(
                 Objects.requireNonNull(spec),
+                operator -> operator.printer()
+                        .print(ChatTables.presence(peers.stream()
+                                .map(operator.inspection()::presence)
+                                .toList())),
                 task -> task.printer()
                         .print(ChatTables.presence(
                                 task.await(task.client().chat().presence(peers)))));

@@ -3,6 +3,7 @@ package io.peerlink.cli.command.peer;
 import io.peerlink.cli.error.CliException;
 import io.peerlink.cli.error.ExitCode;
 import io.peerlink.cli.output.EventType;
+import io.peerlink.cli.output.OperatorTables;
 import io.peerlink.cli.output.OutboxViews;
 import io.peerlink.cli.output.OutputEvent;
 import io.peerlink.cli.output.QueueTables;
@@ -10,7 +11,9 @@ import io.peerlink.client.JobStatus;
 import io.peerlink.client.MessageId;
 import io.peerlink.client.QueueOptions;
 import io.peerlink.client.QueueUpdate;
+import io.peerlink.client.ScheduledJob;
 import io.peerlink.client.WorkQueue;
+import io.peerlink.client.admin.Inspection;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -113,10 +116,16 @@ public final class QueueCommand implements Runnable {
         });
     }
 
-    @Command(name = "ls", header = "List your queues with their job counts.")
+    @Command(name = "ls", header = "List your queues with their job counts. An operator lists all queues.")
     int list() throws Exception {
-        return PeerTask.run(
+        return OperatorTask.runEither(
                 spec(),
+                operator -> operator.printer()
+                        .print(QueueTables.queues(
+                                operator.inspection().queues().stream()
+                                        .map(Inspection.ListedQueue::info)
+                                        .toList(),
+                                operator.printer().format())),
                 task -> task.printer()
                         .print(QueueTables.queues(
                                 task.await(task.client().queues()),
@@ -125,8 +134,16 @@ public final class QueueCommand implements Runnable {
 
     @Command(header = "Show a queue's settings and counts.")
     int info(@Parameters(paramLabel = "QUEUE") String name) throws Exception {
-        return PeerTask.run(
+        return OperatorTask.runEither(
                 spec(),
+                operator -> {
+                    Inspection.ListedQueue queue = operator.inspection().queue(name);
+                    operator.printer()
+                            .print(QueueTables.info(
+                                    queue.info(),
+                                    queue.retention(),
+                                    operator.printer().format()));
+                },
                 task -> task.printer()
                         .print(QueueTables.info(
                                 task.await(task.client().queue(name).info()),
@@ -199,16 +216,28 @@ public final class QueueCommand implements Runnable {
             @Mixin ListOptions list)
             throws Exception {
         if (state == Listed.SCHEDULED) {
-            return PeerTask.run(
+            return OperatorTask.runEither(
                     spec(),
+                    operator -> list.<ScheduledJob>print(
+                            operator.printer(),
+                            (cursor, limit) -> operator.inspection().scheduledJobs(name, cursor, limit),
+                            jobs -> OutboxViews.scheduledJobs(
+                                    jobs, operator.printer().format())),
                     task -> list.print(
                             task,
                             task.client().queue(name)::scheduled,
                             jobs -> OutboxViews.scheduledJobs(
                                     jobs, task.printer().format())));
         }
-        return PeerTask.run(
+        return OperatorTask.runEither(
                 spec(),
+                operator -> list.<Inspection.ListedJob>print(
+                        operator.printer(),
+                        (cursor, limit) -> state == Listed.BLOCKED
+                                ? operator.inspection().blockedJobs(name, cursor, limit)
+                                : operator.inspection()
+                                        .jobs(name, JobStatus.State.valueOf(state.name()), cursor, limit),
+                        jobs -> OperatorTables.jobs(jobs, operator.printer().format())),
                 task -> list.print(
                         task,
                         (cursor, limit) -> state == Listed.BLOCKED
@@ -219,8 +248,13 @@ public final class QueueCommand implements Runnable {
 
     @Command(header = "List a queue's dead letters, oldest first.")
     int dead(@Parameters(paramLabel = "QUEUE") String name, @Mixin ListOptions list) throws Exception {
-        return PeerTask.run(
+        return OperatorTask.runEither(
                 spec(),
+                operator -> list.<Inspection.DeadJob>print(
+                        operator.printer(),
+                        (cursor, limit) -> operator.inspection().deadLetters(name, cursor, limit),
+                        letters -> OperatorTables.deadLetters(
+                                letters, operator.printer().format())),
                 task -> list.print(
                         task,
                         task.client().queue(name)::deadLetters,

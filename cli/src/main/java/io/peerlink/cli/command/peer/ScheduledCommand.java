@@ -2,9 +2,12 @@ package io.peerlink.cli.command.peer;
 
 import io.peerlink.cli.error.CliException;
 import io.peerlink.cli.error.ExitCode;
+import io.peerlink.cli.output.OperatorTables;
 import io.peerlink.cli.output.OutboxViews;
 import io.peerlink.client.MessageId;
+import io.peerlink.client.Page;
 import io.peerlink.client.Schedule;
+import io.peerlink.client.ScheduledJob;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -36,8 +39,9 @@ public final class ScheduledCommand implements Runnable {
             @Mixin ListOptions list)
             throws Exception {
         String conversation = name == null ? "" : name.replaceFirst("^#", "");
-        return PeerTask.run(
+        return OperatorTask.runEither(
                 spec(),
+                operator -> listAll(operator, conversation, failed, list),
                 task -> list.print(
                         task,
                         (cursor, limit) -> failed
@@ -46,6 +50,25 @@ public final class ScheduledCommand implements Runnable {
                         page -> failed
                                 ? OutboxViews.failedSchedules(page)
                                 : OutboxViews.schedules(page, task.printer().format())));
+    }
+
+    private static void listAll(OperatorTask operator, String conversation, boolean failed, ListOptions list)
+            throws InterruptedException {
+        if (failed) {
+            throw OperatorTask.needsPeer("--failed");
+        }
+        list.<ScheduledJob>print(
+                operator.printer(),
+                (cursor, limit) -> {
+                    Page<ScheduledJob> page = operator.inspection().schedules(cursor, limit);
+                    return new Page<>(
+                            page.items().stream()
+                                    .filter(each -> conversation.isEmpty()
+                                            || each.schedule().conversation().equalsIgnoreCase(conversation))
+                                    .toList(),
+                            page.cursor());
+                },
+                page -> OperatorTables.schedules(page, operator.printer().format()));
     }
 
     @Command(header = "Cancel a schedule. Exits with 4 and the message's id if it was already sent.")

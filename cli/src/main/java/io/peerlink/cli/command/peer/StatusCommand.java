@@ -34,11 +34,16 @@ public final class StatusCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws Exception {
-        return PeerTask.run(Objects.requireNonNull(spec), task -> {
-            MessageId message = task.await(ConversationName.resolveMessage(task.client(), id));
-            var answer =
-                    lacking ? task.client().whoLacks(message) : task.client().status(message);
-            task.printer().print(ResultTables.status(task.await(answer)));
-        });
+        return OperatorTask.runEither(
+                Objects.requireNonNull(spec),
+                operator -> operator.printer()
+                        .print(ResultTables.status(operator.inspection().status(OperatorTask.message(id), lacking))),
+                task -> {
+                    MessageId message = task.await(ConversationName.resolveMessage(task.client(), id));
+                    var answer = lacking
+                            ? task.client().whoLacks(message)
+                            : task.client().status(message);
+                    task.printer().print(ResultTables.status(task.await(answer)));
+                });
     }
 }

@@ -63,11 +63,18 @@ public final class TokenCommand implements Runnable {
     }
 
     @Command(name = "ls", header = "List your valid tokens.")
-    int list() throws Exception {
-        return PeerTask.run(spec(), task -> {
-            List<TokenInfo> tokens = task.await(task.client().tokens().list());
-            task.printer().print(TokenTables.tokens(tokens));
-        });
+    int list(
+            @Parameters(paramLabel = "PEER", arity = "0..1", description = "for an operator: the peer") @Nullable String peer)
+            throws Exception {
+        return OperatorTask.runEither(
+                spec(),
+                operator -> operator.printer()
+                        .print(TokenTables.tokens(operator.admin().recovery().tokens(OperatorTask.requirePeer(peer)))),
+                task -> {
+                    OperatorTask.requireNoPeer(peer);
+                    List<TokenInfo> tokens = task.await(task.client().tokens().list());
+                    task.printer().print(TokenTables.tokens(tokens));
+                });
     }
 
     @Command(header = "Revoke a token and close its sessions.")

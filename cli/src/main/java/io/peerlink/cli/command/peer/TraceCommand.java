@@ -15,7 +15,7 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "trace",
         header = "Show a message's log position and its timeline for each recipient.",
-        description = "Available to the sender and the recipients. Times are from the cluster's clock.")
+        description = "Available to the sender, the recipients and operators. Times are from the cluster's clock.")
 public final class TraceCommand implements Callable<Integer> {
     @Spec
     private @Nullable CommandSpec spec;
@@ -27,12 +27,18 @@ public final class TraceCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws Exception {
-        return PeerTask.run(Objects.requireNonNull(spec), task -> {
-            MessageId message = task.await(ConversationName.resolveMessage(task.client(), id));
-            task.printer()
-                    .print(ResultTables.trace(
-                            task.await(task.client().status(message)),
-                            task.printer().format()));
-        });
+        return OperatorTask.runEither(
+                Objects.requireNonNull(spec),
+                operator -> operator.printer()
+                        .print(ResultTables.trace(
+                                operator.inspection().status(OperatorTask.message(id), false),
+                                operator.printer().format())),
+                task -> {
+                    MessageId message = task.await(ConversationName.resolveMessage(task.client(), id));
+                    task.printer()
+                            .print(ResultTables.trace(
+                                    task.await(task.client().status(message)),
+                                    task.printer().format()));
+                });
     }
 }

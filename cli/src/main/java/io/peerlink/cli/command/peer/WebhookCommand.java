@@ -106,13 +106,27 @@ public final class WebhookCommand implements Runnable {
     }
 
     @Command(header = "Show the webhook's settings, backlog and last error.")
-    int show(@Mixin Selection selection) throws Exception {
-        return PeerTask.run(
+    int show(
+            @Parameters(paramLabel = "PEER", arity = "0..1", description = "for an operator: the peer") @Nullable String peer,
+            @Mixin Selection selection)
+            throws Exception {
+        return OperatorTask.runEither(
                 spec(),
-                task -> task.printer()
-                        .print(ApplicationTables.webhook(
-                                task.await(selection.of(task).status()),
-                                task.printer().format())));
+                operator -> {
+                    String owner =
+                            selection.issuer == null ? OperatorTask.requirePeer(peer) : "issuer:" + selection.issuer;
+                    operator.printer()
+                            .print(ApplicationTables.webhook(
+                                    operator.inspection().webhook(owner),
+                                    operator.printer().format()));
+                },
+                task -> {
+                    OperatorTask.requireNoPeer(peer);
+                    task.printer()
+                            .print(ApplicationTables.webhook(
+                                    task.await(selection.of(task).status()),
+                                    task.printer().format()));
+                });
     }
 
     @Command(header = "Post a test event. A success resumes a paused webhook, and ends its backoff.")
