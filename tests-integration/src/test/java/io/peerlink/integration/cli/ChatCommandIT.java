@@ -133,7 +133,8 @@ final class ChatCommandIT {
         String revision = cli.json("eve changes club").get("revision").getAsString();
 
         assertThat(cli.run("eve edit club/1 hello")).containsExactly("Edited club/1");
-        cli.run("eve react club/1", "a\u202e");
+        assertThat(cli.fail(1, "eve react club/1", "a\u202e")).contains("hidden characters");
+        cli.run("eve react club/1 a");
         cli.run("eve mute club --for 1h");
         assertThat(cli.run("eve profile set --no-listed")).containsExactly("Unlisted eve");
         try (ShellProcess shell = cli.start("eve shell --activity")) {
@@ -144,7 +145,7 @@ final class ChatCommandIT {
         }
 
         assertThat(cli.run("eve history club --after 0").get(0)).matches("club/1 \\S+ eve NONE hello");
-        assertThat(cli.run("eve changes club --since", revision).get(0)).endsWith("Z a\ufffd=1,-1=1 - hello");
+        assertThat(cli.run("eve changes club --since", revision).get(0)).endsWith("Z a=1,-1=1 - hello");
         assertThat(cli.run("eve group info club")).contains("title The \ufffdClub", "retention_ms 3600000");
         assertThat(String.join("\n", cli.run("eve export")))
                 .contains(
