@@ -49,7 +49,8 @@ final class PersonalDataIT {
             MarkRead.conversation MessageSelection.conversation PurgeJobsRequest.queue PutUserRequest.issuer RegisterRequest.name
             RejectRequest.cursor RevokeTokenRequest.id ScheduleSelection.conversation Send.in_reply_to Send.to SetBlocked.peer
             SetMuteRequest.conversation SetReactionRequest.conversation SetWebhookRequest.issuer SettleJobsRequest.queue
-            UpdateGroupRequest.group UpdateQueueRequest.queue Watch.presence_of WebhookSelection.issuer""";
+            UpdateGroupRequest.group UpdateQueueRequest.queue Watch.presence_of WebhookSelection.issuer PutGroupRequest.issuer
+            PutGroupRequest.group""";
 
     /** The router accepts these only if they verify. */
     private static final String CREDENTIALS = """
@@ -90,6 +91,7 @@ final class PersonalDataIT {
         writeMessages(writer, other);
         writeJobs(writer, other);
         writeGroups(writer, other);
+        writeManagedGroups(writer);
         ProcessBuilder export = ShellProcess.prepare(CLUSTER.servers(), home, "export");
         export.environment().put("PEERLINK_TOKEN", writer.token());
         String exported =
@@ -238,6 +240,25 @@ final class PersonalDataIT {
                         "/v1/groups/alone",
                         "{\"title\":\"" + marker("UpdateGroupRequest.title", Treatment.ERASED) + "\"}")
                 .expect(200);
+    }
+
+    /** The writer is the issuer's back end. */
+    private void writeManagedGroups(WebClient writer) {
+        String subject = marker("PutGroupRequest.members", Treatment.NEVER_STORED);
+        writer.put("/v1/issuers/shop/users/u%7C" + subject, "{}").expect(200);
+        writer.put(
+                        "/v1/issuers/shop/groups/order",
+                        "{'members':['u|%s'],'title':'%s'}"
+                                .formatted(subject, marker("PutGroupRequest.title", Treatment.KEPT)))
+                .expect(200);
+        send(writer, "order", 201);
+        send(writer, "order?delay=1h", 202);
+        writer.put("/v1/conversations/order/messages/1/reactions/" + personal("SetReactionRequest.key"), "")
+                .expect(204);
+        WebClient user = web.as(SHOP.valid("u|" + subject));
+        String cursor = user.get("/v1/inbox").column("items", "cursor").get(0);
+        user.post("/v1/inbox/reject", "{'cursor':'%s','reason':'%s'}".formatted(cursor, personal("Failure.reason")))
+                .expect(204);
     }
 
     private static String base64(String text) {
