@@ -485,6 +485,7 @@ public interface StateView {
             Credential credential,
             String issuer,
             boolean locked,
+            boolean suspended,
             long backlog,
             boolean backlogCapped) {}
 

@@ -195,7 +195,7 @@ final class ManagedGroupTest {
                 .containsExactly(
                         new Outcome.Refused(Rejection.NOT_MANAGED),
                         new Outcome.Executed(Scenario.refused(Rejection.NOT_MANAGED)));
-        moderate.apply("order");
+        assertThat(moderate.apply("order").toString()).doesNotContain("Refused");
         assertThat(scenario.history("api", "order")).containsExactly("(retracted)");
         assertThat(put("order", "buyer")).isEqualTo(result(false, 0, Map.of("buyer", Rejection.BANNED)));
     }

@@ -79,6 +79,7 @@ final class PeerListReader {
                 credential(peer),
                 peer.getIssuer(),
                 !peer.getUnlock().isEmpty(),
+                peer.getSuspended(),
                 backlog,
                 capped));
     }

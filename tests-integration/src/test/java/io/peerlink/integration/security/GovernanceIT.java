@@ -78,6 +78,8 @@ final class GovernanceIT {
             }
         }
 
+        assertThat(operator.get("/v1/cluster/peers?prefix=ann").column("peers", "suspended"))
+                .containsExactly("true");
         operator.delete("/v1/peers/ann/suspension").expect(200);
         assertThat(token.get("/v1/inbox").column("items", "text")).containsExactly("waits");
         assertThat(ann.get("/v1/me/profile").text("display_name")).isEqualTo("Ann");

@@ -14,8 +14,8 @@ import io.peerlink.server.edge.admin.OperatorCall;
 import io.peerlink.server.edge.admin.OperatorGate;
 import io.peerlink.server.edge.application.BackEndHandler;
 import io.peerlink.server.edge.application.GroupHandler;
+import io.peerlink.server.edge.application.IssuerCaller;
 import io.peerlink.server.edge.application.ManagedGroupHandler;
-import io.peerlink.server.edge.application.Manager;
 import io.peerlink.server.edge.auth.Principal;
 import io.peerlink.server.edge.chat.ChatChanges;
 import io.peerlink.server.edge.chat.ChatHandler;
@@ -346,25 +346,28 @@ public final class LocalApi implements ClientApi, BackupApi {
         query(Operations.GET_GROUP, groups::getGroup);
         query(Operations.LIST_PUBLIC_GROUPS, groups::listPublicGroups);
         peer(Operations.UPDATE_GROUP, (caller, request, call) -> groups.update(caller, request));
-        peer(Operations.PUT_USER, (caller, request, call) -> backEnds.putUser(Manager.of(caller), request));
-        peer(Operations.ERASE_USER, (caller, request, call) -> backEnds.eraseUser(Manager.of(caller), request));
-        audited(admin, Operations.PUT_ANY_USER, (name, request) -> backEnds.putUser(Manager.OPERATOR, request));
-        audited(admin, Operations.ERASE_ANY_USER, (name, request) -> backEnds.eraseUser(Manager.OPERATOR, request));
+        peer(Operations.PUT_USER, (caller, request, call) -> backEnds.putUser(IssuerCaller.of(caller), request));
+        peer(Operations.ERASE_USER, (caller, request, call) -> backEnds.eraseUser(IssuerCaller.of(caller), request));
+        audited(admin, Operations.PUT_ANY_USER, (name, request) -> backEnds.putUser(IssuerCaller.OPERATOR, request));
+        audited(
+                admin,
+                Operations.ERASE_ANY_USER,
+                (name, request) -> backEnds.eraseUser(IssuerCaller.OPERATOR, request));
         audited(admin, Operations.SUSPEND_PEER, (name, request) -> backEnds.suspendAsOperator(request));
         audited(admin, Operations.GRANT_BACK_END, (name, request) -> backEnds.grant(request));
     }
 
     private void bindManagedGroups(AdminHandler admin, ManagedGroupHandler groups, OutboxHandler outbox) {
-        peer(Operations.ADD_MEMBERS, (caller, request, call) -> groups.addMembers(caller, request));
-        peer(Operations.PUT_GROUP, (caller, request, call) -> groups.put(Manager.of(caller), request));
+        peer(Operations.ADD_MEMBERS, (caller, request, call) -> groups.addMembers(IssuerCaller.of(caller), request));
+        peer(Operations.PUT_GROUP, (caller, request, call) -> groups.put(IssuerCaller.of(caller), request));
         query(
                 Operations.LIST_MANAGED_GROUPS,
-                (caller, view, request) -> groups.list(Manager.of(caller), view, request));
-        audited(admin, Operations.PUT_ANY_GROUP, (name, request) -> groups.put(Manager.OPERATOR, request));
+                (caller, view, request) -> groups.list(IssuerCaller.of(caller), view, request));
+        audited(admin, Operations.PUT_ANY_GROUP, (name, request) -> groups.put(IssuerCaller.OPERATOR, request));
         inspect(
                 Operations.LIST_ANY_MANAGED_GROUPS,
                 admin::onLeaderUnaudited,
-                (view, request) -> groups.list(Manager.OPERATOR, view, request));
+                (view, request) -> groups.list(IssuerCaller.OPERATOR, view, request));
         inspect(Operations.LIST_ANY_MEMBERS, admin::onLeaderUnaudited, ManagedGroupHandler::membersForOperator);
         audited(admin, Operations.UPDATE_ANY_GROUP, (name, request) -> groups.updateAsOperator(request));
         audited(admin, Operations.CHANGE_ANY_GROUP, (name, request) -> groups.changeAsOperator(request));

@@ -1,6 +1,5 @@
 package io.peerlink.server.edge.application;
 
-import io.peerlink.log.v1.BackEndCommand;
 import io.peerlink.protocol.v1.EraseUserRequest;
 import io.peerlink.protocol.v1.ErrorCode;
 import io.peerlink.protocol.v1.GrantBackEndRequest;
@@ -43,23 +42,24 @@ public final class BackEndHandler {
         String peer = Names.require(request.getPeer());
         String issuer = request.getIssuer().isEmpty()
                 ? ""
-                : Manager.OPERATOR.issuer(config, request.getIssuer()).name();
+                : IssuerCaller.OPERATOR.issuer(config, request.getIssuer()).name();
         return CommandFuture.repeatable(Outcome.Done.class, writes.mapper())
                 .submit(writes.batcher(), CommandBatcher.ROUTER, ApplicationMapper.grant(peer, issuer))
                 .thenApply(done -> GrantBackEndResponse.getDefaultInstance());
     }
 
-    public CompletableFuture<UserResponse> putUser(Manager manager, PutUserRequest request) {
-        manager.admit(writes, 0);
-        Issuer issuer = manager.issuer(config, request.getIssuer());
+    public CompletableFuture<UserResponse> putUser(IssuerCaller caller, PutUserRequest request) {
+        caller.admit(writes, 0);
+        Issuer issuer = caller.issuer(config, request.getIssuer());
         String name = reads.read(view -> name(view, issuer, request.getSubject()));
-        return manager.submit(
-                        writes,
-                        ApplicationMapper.putUser(config.access(), issuer, name, request),
-                        Outcome.UserPut.class)
+        return CommandFuture.repeatable(Outcome.UserPut.class, writes.mapper())
+                .submit(
+                        writes.batcher(),
+                        caller.name(),
+                        ApplicationMapper.putUser(caller.peer(), config.access(), issuer, name, request))
                 .thenApply(user -> {
                     if (request.hasSuspended()) {
-                        log(request.getSuspended() ? "suspended" : "restored", name, manager);
+                        log(request.getSuspended() ? "suspended" : "restored", name, caller);
                     }
                     return response(name, user);
                 });
@@ -83,27 +83,25 @@ public final class BackEndHandler {
                 .build();
     }
 
-    public CompletableFuture<UserResponse> eraseUser(Manager manager, EraseUserRequest request) {
-        manager.admit(writes, 0);
-        Issuer issuer = manager.issuer(config, request.getIssuer());
+    public CompletableFuture<UserResponse> eraseUser(IssuerCaller caller, EraseUserRequest request) {
+        caller.admit(writes, 0);
+        Issuer issuer = caller.issuer(config, request.getIssuer());
         String name = reads.read(view -> name(view, issuer, request.getSubject()));
-        return manager.submit(
-                        writes,
-                        BackEndCommand.newBuilder().setIssuer(issuer.name()).setEraseUser(name),
-                        Outcome.Done.class)
+        return CommandFuture.repeatable(Outcome.Done.class, writes.mapper())
+                .submit(writes.batcher(), caller.name(), ApplicationMapper.eraseUser(caller.peer(), issuer, name))
                 .thenApply(done -> {
-                    log("erasing", name, manager);
+                    log("erasing", name, caller);
                     return UserResponse.newBuilder().setName(name).build();
                 });
     }
 
     /** After a restore, operators repeat the erasures and suspensions that the log shows. */
-    private static void log(String action, String name, Manager manager) {
+    private static void log(String action, String name, IssuerCaller caller) {
         LOGGER.info(
                 "{} peer {} at the request of {}",
                 action,
                 name,
-                manager.peer().isEmpty() ? "an operator" : "back end " + manager.name());
+                caller.peer().isEmpty() ? "an operator" : "back end " + caller.name());
     }
 
     /** Returns the peer name that a user has or will get. */

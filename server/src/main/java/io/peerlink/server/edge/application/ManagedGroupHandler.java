@@ -1,8 +1,6 @@
 package io.peerlink.server.edge.application;
 
 import com.google.protobuf.ByteString;
-import io.peerlink.log.v1.BackEndCommand;
-import io.peerlink.log.v1.Command;
 import io.peerlink.protocol.v1.AddMembersRequest;
 import io.peerlink.protocol.v1.AddMembersResponse;
 import io.peerlink.protocol.v1.ChangeGroup;
@@ -18,7 +16,6 @@ import io.peerlink.protocol.v1.SkippedPeer;
 import io.peerlink.protocol.v1.UpdateGroupRequest;
 import io.peerlink.server.config.Issuer;
 import io.peerlink.server.config.ServerConfig;
-import io.peerlink.server.edge.auth.Principal;
 import io.peerlink.server.edge.protocol.ApplicationMapper;
 import io.peerlink.server.edge.protocol.CommandFuture;
 import io.peerlink.server.edge.protocol.ErrorMapper;
@@ -59,22 +56,23 @@ public final class ManagedGroupHandler {
         this.work = work;
     }
 
-    public CompletableFuture<PutGroupResponse> put(Manager manager, PutGroupRequest request) {
-        Issuer issuer = manager.issuer(config, request.getIssuer());
+    public CompletableFuture<PutGroupResponse> put(IssuerCaller caller, PutGroupRequest request) {
+        Issuer issuer = caller.issuer(config, request.getIssuer());
         String group = Names.require(request.getGroup());
         ApplicationMapper.requireFewNames(request.getMembersCount());
         writes.mapper().chat().requireValid(request.getTitle(), request.getRetentionMs());
-        manager.admit(writes, request.getMembersCount());
+        caller.admit(writes, request.getMembersCount());
         Map<String, String> subjects = new LinkedHashMap<>();
         request.getMembersList()
                 .forEach(subject ->
                         subjects.put(reads.read(view -> BackEndHandler.name(view, issuer, subject)), subject));
-        return manager.submit(
-                        writes,
-                        ApplicationMapper.putGroup(config, issuer, group, subjects.keySet(), request),
-                        Outcome.GroupPut.class)
+        return CommandFuture.repeatable(Outcome.GroupPut.class, writes.mapper())
+                .submit(
+                        writes.batcher(),
+                        caller.name(),
+                        ApplicationMapper.putGroup(caller.peer(), config, issuer, subjects.keySet(), request))
                 .thenComposeAsync(
-                        put -> current(manager.name(), group)
+                        put -> current(caller.name(), group)
                                 .thenApply(info -> PutGroupResponse.newBuilder()
                                         .setGroup(info)
                                         .setCreated(put.created())
@@ -85,11 +83,14 @@ public final class ManagedGroupHandler {
                         work);
     }
 
-    public CompletableFuture<AddMembersResponse> addMembers(Principal caller, AddMembersRequest request) {
-        BackEndCommand.Builder command = ApplicationMapper.addMembers(request, config.limits());
-        Manager manager = Manager.of(caller);
-        manager.admit(writes, request.getPeersCount());
-        return manager.submit(writes, command, Outcome.MembersAdded.class)
+    public CompletableFuture<AddMembersResponse> addMembers(IssuerCaller caller, AddMembersRequest request) {
+        ApplicationMapper.requireFewNames(request.getPeersCount());
+        caller.admit(writes, request.getPeersCount());
+        return CommandFuture.repeatable(Outcome.MembersAdded.class, writes.mapper())
+                .submit(
+                        writes.batcher(),
+                        caller.name(),
+                        ApplicationMapper.addMembers(caller.peer(), request, config.limits()))
                 .thenApply(result -> AddMembersResponse.newBuilder()
                         .setAdded(result.added())
                         .addAllSkipped(skipped(result, UnaryOperator.identity()))
@@ -105,13 +106,13 @@ public final class ManagedGroupHandler {
                 .toList();
     }
 
-    public ListManagedGroupsResponse list(Manager manager, StateView view, ListManagedGroupsRequest request) {
+    public ListManagedGroupsResponse list(IssuerCaller caller, StateView view, ListManagedGroupsRequest request) {
         // An operator can also list the groups of an issuer that is no longer configured.
-        String issuer = manager.peer().isEmpty()
+        String issuer = caller.peer().isEmpty()
                 ? request.getIssuer()
-                : manager.issuer(config, request.getIssuer()).name();
-        if (manager.peer().isPresent()
-                && !view.webhooks().backEndOf(manager.name()).equals(issuer)) {
+                : caller.issuer(config, request.getIssuer()).name();
+        if (caller.peer().isPresent()
+                && !view.webhooks().backEndOf(caller.name()).equals(issuer)) {
             throw new RouterException(ErrorMapper.error(Rejection.NOT_A_BACK_END));
         }
         Matcher after = POSITION.matcher(PageCursors.decode(request.getAfter()).toStringUtf8());
@@ -122,7 +123,7 @@ public final class ManagedGroupHandler {
         int size = Pages.size(request.getPageSize());
         List<GroupView.Group> groups = view.groups()
                 .managedGroups(
-                        manager.name(),
+                        caller.name(),
                         issuer,
                         continues ? after.group(1) : "",
                         continues ? after.group(2) : "",
@@ -146,19 +147,23 @@ public final class ManagedGroupHandler {
     public CompletableFuture<GroupInfo> updateAsOperator(UpdateGroupRequest request) {
         String group = Names.require(request.getGroup());
         writes.mapper().chat().requireValid(request.getTitle(), request.getRetentionMs());
-        return change(ApplicationMapper.updateAsOperator(group, request))
+        return CommandFuture.repeatable(Outcome.Executed.class, writes.mapper())
+                .submit(writes.batcher(), CommandBatcher.ROUTER, ApplicationMapper.updateAsOperator(group, request))
+                .thenApply(this::done)
                 .thenComposeAsync(done -> current("", group), work);
     }
 
     public CompletableFuture<Done> changeAsOperator(ChangeGroup request) {
-        return change(ApplicationMapper.changeAsOperator(request, config.limits()));
+        return CommandFuture.repeatable(Outcome.Executed.class, writes.mapper())
+                .submit(
+                        writes.batcher(),
+                        CommandBatcher.ROUTER,
+                        ApplicationMapper.changeAsOperator(request, config.limits()))
+                .thenApply(this::done);
     }
 
-    private CompletableFuture<Done> change(Command command) {
-        return CommandFuture.repeatable(Outcome.Executed.class, writes.mapper())
-                .submit(writes.batcher(), CommandBatcher.ROUTER, command)
-                .thenApply(
-                        executed -> writes.mapper().response(executed.result()).getDone());
+    private Done done(Outcome.Executed executed) {
+        return writes.mapper().response(executed.result()).getDone();
     }
 
     /** The outcome of a command can arrive before the applied state shows it. */

@@ -22,7 +22,7 @@ import io.peerlink.statemachine.Rejection;
 import java.util.Collection;
 import java.util.Optional;
 
-/** Validates and translates the requests of back ends, and changes of a group's settings. Invalid input throws {@link RouterException}. */
+/** Validates and translates the requests of back ends, and changes of a group's settings. An empty caller is an operator. Invalid input throws {@link RouterException}. */
 public final class ApplicationMapper {
     private static final int MEMBERS_MAX = 1_000;
 
@@ -85,8 +85,12 @@ public final class ApplicationMapper {
     }
 
     /** @param name the peer name for the request's subject */
-    public static BackEndCommand.Builder putUser(
-            ServerConfig.Access access, Issuer issuer, String name, PutUserRequest request) {
+    public static Command putUser(
+            Optional<Principal> caller,
+            ServerConfig.Access access,
+            Issuer issuer,
+            String name,
+            PutUserRequest request) {
         boolean derived = !name.equals(request.getSubject());
         BackEndCommand.PutUser.Builder user =
                 BackEndCommand.PutUser.newBuilder().setDerived(derived);
@@ -111,7 +115,13 @@ public final class ApplicationMapper {
         if (request.hasSuspended()) {
             user.setSuspended(request.getSuspended());
         }
-        return BackEndCommand.newBuilder().setIssuer(issuer.name()).setPutUser(user);
+        return command(
+                caller, BackEndCommand.newBuilder().setIssuer(issuer.name()).setPutUser(user));
+    }
+
+    public static Command eraseUser(Optional<Principal> caller, Issuer issuer, String name) {
+        return command(
+                caller, BackEndCommand.newBuilder().setIssuer(issuer.name()).setEraseUser(name));
     }
 
     private static boolean isReservedForOther(ServerConfig.Access access, Issuer issuer, String name) {
@@ -119,8 +129,13 @@ public final class ApplicationMapper {
     }
 
     /** @param members peer names */
-    public static BackEndCommand.Builder putGroup(
-            ServerConfig config, Issuer issuer, String group, Collection<String> members, PutGroupRequest request) {
+    public static Command putGroup(
+            Optional<Principal> caller,
+            ServerConfig config,
+            Issuer issuer,
+            Collection<String> members,
+            PutGroupRequest request) {
+        String group = Names.require(request.getGroup());
         BackEndCommand.Builder command = BackEndCommand.newBuilder().setIssuer(issuer.name());
         command.getPutGroupBuilder()
                 .getGroupBuilder()
@@ -134,7 +149,7 @@ public final class ApplicationMapper {
                 .getMembersBuilder()
                 .setJoin(GroupChangeMapper.join(group, config.limits()))
                 .addAllPeers(members);
-        return command;
+        return command(caller, command);
     }
 
     public static void requireFewNames(int names) {
@@ -146,8 +161,8 @@ public final class ApplicationMapper {
         }
     }
 
-    public static BackEndCommand.Builder addMembers(AddMembersRequest request, ServerConfig.Limits limits) {
-        requireFewNames(request.getPeersCount());
+    public static Command addMembers(
+            Optional<Principal> caller, AddMembersRequest request, ServerConfig.Limits limits) {
         BackEndCommand.AddMembers.Builder members = BackEndCommand.AddMembers.newBuilder()
                 .setJoin(GroupChangeMapper.join(Names.require(request.getGroup()), limits));
         for (String peer : request.getPeersList()) {
@@ -162,11 +177,10 @@ public final class ApplicationMapper {
                     .orElseThrow(() -> new RouterException(ErrorMapper.error(Rejection.BAD_REQUEST)))
                     .getNumber());
         }
-        return BackEndCommand.newBuilder().setAddMembers(members);
+        return command(caller, BackEndCommand.newBuilder().setAddMembers(members));
     }
 
-    /** @param caller empty for an operator */
-    public static Command command(Optional<Principal> caller, BackEndCommand.Builder command) {
+    private static Command command(Optional<Principal> caller, BackEndCommand.Builder command) {
         caller.map(FrameMapper::caller).ifPresent(command::setCaller);
         return Command.newBuilder()
                 .setBackEndCommand(command.setByOperator(caller.isEmpty()))

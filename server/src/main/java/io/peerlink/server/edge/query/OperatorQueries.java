@@ -99,6 +99,7 @@ public final class OperatorQueries {
                         .setCredential(PeerCredential.valueOf("PEER_CREDENTIAL_" + peer.credential()))
                         .setIssuer(peer.issuer())
                         .setLocked(peer.locked())
+                        .setSuspended(peer.suspended())
                         .setPresence(presence.apply(peer.name()))
                         .setBacklog(peer.backlog())
                         .setBacklogCapped(peer.backlogCapped()));

@@ -111,15 +111,26 @@ public final class InspectionRoutes {
 
     private static JsonObject peer(PeerSummary peer) {
         return Json.object(
-                "name", peer.getPeer(),
-                "registered_at", Json.time(peer.getRegisteredAtMs()),
-                "credential", Json.lowerCase(peer.getCredential()).replace("peer_credential_", ""),
-                "issuer", Json.orNull(peer.getIssuer()),
-                "locked", peer.getLocked(),
-                "online", peer.getPresence().getState() == PresenceState.PRESENCE_ONLINE,
-                "last_seen", Json.time(peer.getPresence().getLastSeenMs()),
-                "backlog", peer.getBacklog(),
-                "backlog_capped", peer.getBacklogCapped());
+                "name",
+                peer.getPeer(),
+                "registered_at",
+                Json.time(peer.getRegisteredAtMs()),
+                "credential",
+                Json.lowerCase(peer.getCredential()).replace("peer_credential_", ""),
+                "issuer",
+                Json.orNull(peer.getIssuer()),
+                "locked",
+                peer.getLocked(),
+                "suspended",
+                peer.getSuspended(),
+                "online",
+                peer.getPresence().getState() == PresenceState.PRESENCE_ONLINE,
+                "last_seen",
+                Json.time(peer.getPresence().getLastSeenMs()),
+                "backlog",
+                peer.getBacklog(),
+                "backlog_capped",
+                peer.getBacklogCapped());
     }
 
     private static CompletableFuture<Reply> tokens(Exchange exchange) {

@@ -1,0 +1,5 @@
+/** Measures managed groups at two sizes. */
+@NullMarked
+package io.peerlink.benchmarks.rooms;
+
+import org.jspecify.annotations.NullMarked;
