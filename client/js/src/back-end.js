@@ -1,10 +1,12 @@
-import { checkedSegment } from "./options.js";
+import { checkedSegment, retentionOf } from "./options.js";
 import { reportUnknown } from "./unknown-options.js";
 import { Webhook } from "./webhooks.js";
 
+/** @import { AddedMembers, GroupInfo } from "./results.js" */
+
 /** @typedef {{display_name?: string, description?: string, tags?: string[], listed?: boolean}} UserProfile */
 
-/** Manages the users of a JWT issuer. Get it from `http.backEnd(issuer)`. An operator must have granted the issuer to this peer. */
+/** Manages the users and groups of a JWT issuer. Get it from `http.backEnd(issuer)`. An operator must have granted the issuer to this peer. */
 export class BackEnd {
   #http;
   #path;
@@ -26,12 +28,12 @@ export class BackEnd {
   /**
    * Creates a user unless it exists, so that it can receive before its first login. Safe to repeat.
    * @param {string} subject the value of the name claim in the user's JWTs
-   * @param {UserProfile} [profile] if it has a field, it replaces the user's profile
-   * @returns {Promise<{name: string, created: boolean}>} `name` is the user's peer name
+   * @param {UserProfile & {suspended?: boolean}} [profile] `suspended` suspends or restores the user; any other field replaces its profile
+   * @returns {Promise<{name: string, created: boolean, suspended?: boolean}>} `name` is the user's peer name
    */
-  async putUser(subject, { display_name, description, tags, listed, ...unknown } = {}) {
+  async putUser(subject, { display_name, description, tags, listed, suspended, ...unknown } = {}) {
     reportUnknown("putUser", unknown);
-    return this.#http.request("PUT", this.#user(subject), { json: { display_name, description, tags, listed } });
+    return this.#http.request("PUT", this.#user(subject), { json: { display_name, description, tags, listed, suspended } });
   }
 
   /**
@@ -41,6 +43,27 @@ export class BackEnd {
    */
   async eraseUser(subject) {
     return this.#http.request("DELETE", this.#user(subject));
+  }
+
+  /**
+   * Creates a managed group unless it exists, and adds members. The back end has an owner's rights, but is not a member. Safe to repeat.
+   * @param {string} name
+   * @param {Omit<import("./http.js").GroupSettings, "private"> & {members?: string[]}} [options] `members` has up to 1,000 subjects or
+   *     peer names; the settings apply only to a new group
+   * @returns {Promise<GroupInfo & AddedMembers & {created: boolean}>}
+   */
+  async putGroup(name, { retentionMs, ...others } = {}) {
+    const json = { retention: retentionOf(retentionMs), ...others };
+    return this.#http.request("PUT", `${this.#path}/groups/${checkedSegment("name", name)}`, { json });
+  }
+
+  /**
+   * Lists the issuer's managed groups by name.
+   * @param {import("./http.js").Page} [page] `after` is the previous page's `cursor`
+   * @returns {Promise<{groups: GroupInfo[], more: boolean, cursor?: string}>}
+   */
+  groups(page) {
+    return this.#http.request("GET", `${this.#path}/groups`, { query: page });
   }
 
   /** @param {string} subject */

@@ -13,9 +13,9 @@ export class PeerLinkError extends Error {
   /**
    * @param {string} code
    * @param {string} message
-   * @param {{hint?: string, retryable?: boolean, cause?: unknown, outcome?: Outcome}} [details]
+   * @param {{hint?: string, retryable?: boolean, retryAfterMs?: number, cause?: unknown, outcome?: Outcome}} [details]
    */
-  constructor(code, message, { hint = "", retryable = false, cause, outcome, ...unknown } = {}) {
+  constructor(code, message, { hint = "", retryable = false, retryAfterMs, cause, outcome, ...unknown } = {}) {
     super(message, cause === undefined ? undefined : { cause });
     reportUnknown("PeerLinkError", unknown);
     this.name = "PeerLinkError";
@@ -24,6 +24,8 @@ export class PeerLinkError extends Error {
     this.hint = hint;
     /** True if the same operation may succeed later. */
     this.retryable = retryable;
+    /** How long to wait before a retry, if the router knows it. */
+    this.retryAfterMs = retryAfterMs;
     /** Set if a tracked message, a request or a schedule ended without the expected result. */
     this.outcome = outcome;
   }
@@ -60,12 +62,12 @@ export function reasonOf(cause) {
 }
 
 /**
- * @param {{code?: string | number, message?: string, detail?: string, hint?: string, retryable?: boolean, id?: string}} error an Error
- *     frame or a problem document
+ * @param {{code?: string | number, message?: string, detail?: string, hint?: string, retryable?: boolean, id?: string,
+ *     retry_after_ms?: string | number}} error an Error frame or a problem document
  */
-export function fromRouter({ code = "INTERNAL", message, detail, hint, retryable, id }) {
+export function fromRouter({ code = "INTERNAL", message, detail, hint, retryable, id, retry_after_ms: wait }) {
   const outcome = code === "ALREADY_SENT" ? { id, state: "SENT" } : undefined;
-  return new PeerLinkError(String(code), message ?? detail ?? String(code), { hint, retryable, outcome });
+  return new PeerLinkError(String(code), message ?? detail ?? String(code), { hint, retryable, outcome, retryAfterMs: Number(wait) || undefined });
 }
 
 /**

@@ -1,7 +1,7 @@
 // The JSON that the HTTP API returns. Times are ISO 8601 strings. Routers before release 0.4.0 omit titles, display names in lists,
 // mutes, revisions, retentions and the fields of ordered jobs.
 
-/** @typedef {"send" | "receive" | "manage" | "self"} Scope */
+/** @typedef {"send" | "interact" | "receive" | "manage" | "self"} Scope */
 /** @typedef {"reader" | "member" | "admin" | "owner"} Role */
 /** @typedef {"SENT" | "DELIVERED" | "READ" | "LEFT" | "EXPIRED" | "FAILED" | "CANCELLED"} DeliveryState */
 /** @typedef {{name: string, scopes: Scope[], expires_at: string | null}} Identity */
@@ -93,6 +93,7 @@
  * @property {boolean} announcements
  * @property {string} [title]
  * @property {number} [retention_ms]
+ * @property {string | null} [managed_by] the issuer whose back end manages the group
  * @property {number} members
  * @property {Role | null} role null if the caller is not a member
  * @property {number} visible_after the caller's membership shows the messages after this sequence

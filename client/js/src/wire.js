@@ -1,7 +1,7 @@
 // The fields of session.proto that this client reads, in their JSON form: 64-bit numbers are strings, and default values are absent.
 
 /** @typedef {Record<string, Record<string, unknown>>} Outgoing a frame or a request that this client writes */
-/** @typedef {{code?: string | number, message?: string, hint?: string, retryable?: boolean}} WireError */
+/** @typedef {{code?: string | number, message?: string, hint?: string, retryable?: boolean, retry_after_ms?: string}} WireError */
 
 /**
  * @typedef {{incarnation: string, epoch?: string, term?: string, cursor?: string, last_sequence?: string, supported_format?: number,

@@ -173,3 +173,12 @@ test("refuses an invalid order key or instance label", async (t) => {
   for (const orderKey of ["", 7, null, "a\n", "\ud800", "é".repeat(65)]) await assert.rejects(client.send("jobs", "a", { orderKey }), /orderKey/);
   for (const instance of [7, "a\n", "x".repeat(65)]) assert.throws(() => client.queue("jobs").work(() => {}, { instance }), /instance/);
 });
+
+test("a refusal tells how long to wait", async (t) => {
+  const cluster = new FakeCluster();
+  const sending = (await cluster.connect(t)).send("bob", "hi");
+  await eventually(() => cluster.socket.sends.length === 1);
+  cluster.socket.push({ outcomes: { runs: [{ first_sequence: "1", count: 1, refused: { code: "RATE_LIMITED", retry_after_ms: "1500" } }] } });
+
+  await assert.rejects(sending, { code: "RATE_LIMITED", retryAfterMs: 1_500 });
+});
