@@ -24,6 +24,7 @@ final class Report {
         out.println(trial.verdict().traffic());
         out.println(trial.verdict().jobs());
         out.println(trial.verdict().outbox());
+        out.println(trial.verdict().governing());
         out.println(trial.verdict().line());
     }
 
@@ -32,6 +33,7 @@ final class Report {
         out.println(verdict.traffic());
         out.println(verdict.jobs());
         out.println(verdict.outbox());
+        out.println(verdict.governing());
         out.println(verdict.line());
     }
 

@@ -10,6 +10,7 @@ import io.peerlink.integration.support.web.WebhookEndpoint;
 import io.peerlink.integration.torture.check.Checker;
 import io.peerlink.integration.torture.check.Verdict;
 import io.peerlink.integration.torture.client.ClientSettings;
+import io.peerlink.integration.torture.client.GovernedUsers;
 import io.peerlink.integration.torture.client.JobProducer;
 import io.peerlink.integration.torture.client.OutboxWorkload;
 import io.peerlink.integration.torture.client.ReadProbe;
@@ -97,6 +98,7 @@ final class Run implements AutoCloseable {
 
     private static String config(RunPlan plan, WebhookEndpoint endpoint) {
         return CONFIG + "webhooks.allow = [\"" + endpoint.origin() + "\"]\n"
+                + (plan.governsUsers() ? GovernedUsers.config() : "")
                 + (plan.purges() ? "retention.purge-delay = 5s\n" : "")
                 + plan.history()
                         .map(kept -> "retention.history = " + kept.toSeconds() + "s\n")
@@ -137,6 +139,8 @@ final class Run implements AutoCloseable {
         try (JobProducer producer = plan.cast().hasQueue() ? new JobProducer(settings, history) : null;
                 OutboxWorkload outbox =
                         plan.hasOutbox() ? new OutboxWorkload(settings, history, endpoint, plan.purges()) : null;
+                GovernedUsers users =
+                        plan.governsUsers() ? new GovernedUsers(settings, history, operatorToken()) : null;
                 ReadProbe probe = plan.probesReads() ? new ReadProbe(settings, history) : null;
                 ReadinessProbe readiness = plan.probesReadiness()
                         ? new ReadinessProbe(settings, history, cluster.routers(), proxies::disturbsClients)
@@ -144,6 +148,7 @@ final class Run implements AutoCloseable {
             play(
                     Optional.ofNullable(producer),
                     Optional.ofNullable(outbox),
+                    Optional.ofNullable(users),
                     Optional.ofNullable(probe),
                     () -> readiness != null && readiness.hasSuspect());
         } finally {
@@ -154,12 +159,14 @@ final class Run implements AutoCloseable {
     private void play(
             Optional<JobProducer> producer,
             Optional<OutboxWorkload> outbox,
+            Optional<GovernedUsers> users,
             Optional<ReadProbe> probe,
             BooleanSupplier hasSuspect) {
         clients.start();
         clients.send("go");
         producer.ifPresent(JobProducer::start);
         outbox.ifPresent(OutboxWorkload::start);
+        users.ifPresent(GovernedUsers::start);
         probe.ifPresent(ReadProbe::start);
         new Nemesis(stage, FaultCatalogue.named(plan.faults()), plan.seed(), history, hasSuspect)
                 .injectFaults(plan.time(), this::checkSoFar);
@@ -169,12 +176,14 @@ final class Run implements AutoCloseable {
         }
         producer.ifPresent(JobProducer::stop);
         outbox.ifPresent(OutboxWorkload::stop);
+        users.ifPresent(GovernedUsers::stop);
         probe.ifPresent(ReadProbe::finish);
         clients.send("stop");
         checkSoFar();
         settle();
         producer.ifPresent(this::drainQueue);
         outbox.ifPresent(workload -> workload.finish(operatorToken()));
+        users.ifPresent(GovernedUsers::finish);
         clients.send("quiet");
         clients.send("stored");
         noteDigests();
@@ -223,6 +232,7 @@ final class Run implements AutoCloseable {
             Verdict verdict = Checker.checkSoFar(plan.directory());
             if (verdict.missing().isEmpty()
                     && verdict.outbox().missing().isEmpty()
+                    && verdict.governing().missing(plan.routers()).isEmpty()
                     && verdict.traffic()
                             .missing(plan.routers(), plan.probesReads())
                             .isEmpty()) {

@@ -89,6 +89,11 @@ record RunPlan(
         return plant.map(Plant::needsOutbox).orElse(true);
     }
 
+    /** Returns whether the run suspends users and has a managed group. */
+    boolean governsUsers() {
+        return plant.isEmpty();
+    }
+
     /** Returns whether the run checks that reads are linearizable. The probe's messages would absorb hits of a planted bug. */
     boolean probesReads() {
         return plant.isEmpty();

@@ -47,6 +47,9 @@ record Trial(RunPlan plan, Verdict verdict, Optional<String> failure) {
         if (plan.hasOutbox()) {
             missing.addAll(verdict.outbox().missing());
         }
+        if (plan.governsUsers()) {
+            missing.addAll(verdict.governing().missing(plan.routers()));
+        }
         if (verdict.faults() == 0 && !plan.faults().isEmpty()) {
             missing.add("0 faults");
         }

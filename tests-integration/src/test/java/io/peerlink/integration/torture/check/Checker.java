@@ -24,6 +24,7 @@ public final class Checker {
     private final Traffic traffic = new Traffic();
     private final JobCounts jobs = new JobCounts();
     private final OutboxCounts outbox = new OutboxCounts();
+    private final GoverningCounts governing = new GoverningCounts();
     private final List<Invariant> invariants = List.of(
             new NoAckedLoss(),
             new NoPhantom(),
@@ -54,7 +55,10 @@ public final class Checker {
             new CompleteErasures(),
             new WebhookDeliveries(),
             new TruthfulReadiness(),
-            new ContainedFaults());
+            new ContainedFaults(),
+            new ExactSuspensions(),
+            new ManagedDeliveries(),
+            new InvisibleBackEnd());
 
     private Checker() {}
 
@@ -144,6 +148,7 @@ public final class Checker {
         traffic.on(event);
         jobs.on(event);
         outbox.on(event);
+        governing.on(event, ledger);
         ledger.on(event);
     }
 
@@ -189,6 +194,7 @@ public final class Checker {
                 traffic,
                 jobs,
                 outbox,
+                governing,
                 violations,
                 unchecked,
                 ledger.isUnfinished() ? "aborted; until then: " + line : line);

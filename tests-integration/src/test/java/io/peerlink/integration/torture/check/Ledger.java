@@ -26,6 +26,7 @@ final class Ledger {
     private final LongIndex<ReceiptLane> receiptLanes = new LongIndex<>();
     private final LongIndex<List<Sent>> ownMessages = new LongIndex<>();
     private final Memberships memberships = new Memberships();
+    private final Suspensions suspensions = new Suspensions();
     private long events;
     private long endNanos;
     private long retentionNanos;
@@ -44,6 +45,7 @@ final class Ledger {
     void on(Event event) {
         events++;
         endNanos = event.nanos();
+        suspensions.on(event);
         switch (event.kind()) {
             case INVOKE -> invoked(event);
             case OK, FAIL, UNKNOWN -> ended(event);
@@ -85,6 +87,10 @@ final class Ledger {
     /** Returns the records of the job that an event is about. */
     JobRecords job(Event event) {
         return jobs.computeIfAbsent(event.place(), JobRecords::new);
+    }
+
+    Suspensions suspensions() {
+        return suspensions;
     }
 
     Collection<JobRecords> jobs() {

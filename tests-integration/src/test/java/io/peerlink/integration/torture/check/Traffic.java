@@ -84,7 +84,7 @@ public final class Traffic {
         return missing;
     }
 
-    private static void requireOnEach(List<String> missing, Map<Integer, Long> counts, String what, int routers) {
+    static void requireOnEach(List<String> missing, Map<Integer, Long> counts, String what, int routers) {
         for (int router = 1; router <= routers; router++) {
             require(missing, counts.getOrDefault(router, 0L), what + " on router " + router, 1);
         }

@@ -12,6 +12,7 @@ import java.util.List;
  * @param traffic the operations of each protocol
  * @param jobs the queue's counts
  * @param outbox the counts of schedules, cancellations and erasures
+ * @param governing the counts of suspensions and of the managed group
  * @param violations one for each invariant that does not hold
  * @param unchecked the invariants that an aborted run can neither confirm nor refute
  * @param line the summary that the run prints last
@@ -24,6 +25,7 @@ public record Verdict(
         Traffic traffic,
         JobCounts jobs,
         OutboxCounts outbox,
+        GoverningCounts governing,
         List<Violation> violations,
         List<String> unchecked,
         String line) {

@@ -116,6 +116,11 @@ final class HttpApi {
         token = secret;
     }
 
+    /** Returns the index of the current router. Unless threads share this object, that router gave the last response. */
+    int router() {
+        return position.get() % settings.servers().size();
+    }
+
     void moveTo(int router) {
         position.set(router);
     }

@@ -113,7 +113,29 @@ public enum Kind {
     /** Router {@code other} answered a query, which needs a read barrier. */
     BARRIER_PASSED,
     /** A router refused to read or to confirm the inbox, with the error {@code code}. */
-    INBOX_REFUSED;
+    INBOX_REFUSED,
+    /** User {@code other} is a member of the managed group. {@link GoverningEvents} encodes this kind and the next ten. */
+    USER_JOINED,
+    /** The user is owed no message that is acknowledged from now on. */
+    USER_LEAVING,
+    /** The back end is about to suspend or restore the user. */
+    SUSPENSION_INVOKED,
+    /** The back end has made its last attempt of that change. */
+    SUSPENSION_ENDED,
+    /** The user is about to make request {@code number}. */
+    USER_INVOKED,
+    /** Router {@code place} gave that request the answer {@code code}. */
+    USER_ANSWERED,
+    /** Peer {@code other} is about to send message {@code number} to the managed group. */
+    MANAGED_INVOKED,
+    /** The routers acknowledged that message as sequence {@code place}. */
+    MANAGED_SENT,
+    /** Peer {@code other} received that message. */
+    MANAGED_RECEIVED,
+    /** The back end found that message in the history after the run. */
+    MANAGED_STORED,
+    /** A status, receipt or member list of the managed group named peer {@code other}. */
+    MANAGED_LISTED;
 
     @SuppressWarnings("EnumOrdinal") // the constants are append only
     int number() {
