@@ -3,6 +3,7 @@ package io.peerlink.integration.compatibility;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.peerlink.cli.local.LocalRouter;
 import io.peerlink.client.Chat;
@@ -19,12 +20,15 @@ import io.peerlink.client.Worker;
 import io.peerlink.client.admin.ClusterAdmin;
 import io.peerlink.client.identity.Identity;
 import io.peerlink.integration.support.TestCluster;
+import io.peerlink.integration.support.TestIssuer;
+import io.peerlink.integration.support.web.WebClient;
 import io.peerlink.testkit.PeerLinkExtension;
 import io.peerlink.testkit.TestRouter;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -40,16 +44,17 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * The release's SDK works beside a peer that uses queues, rejections, requests, chat, schedules, cancellation, retraction and erasure.
- * Its Java and JavaScript clients also stay connected through leader changes.
+ * It also works in a managed group. Its Java and JavaScript clients also stay connected through leader changes.
  *
  * <p>It needs the release's distribution, so it runs only on request; {@code docs/compatibility.md} has the command.
  */
 @ExtendWith(PeerLinkExtension.class)
 final class ReleasedClient {
     private static final Duration WAIT = Duration.ofSeconds(60);
+    private static final TestIssuer SHOP = new TestIssuer("shop");
 
     @RegisterExtension
-    static final TestCluster CLUSTER = TestCluster.ofThree().withWeb();
+    static final TestCluster CLUSTER = TestCluster.ofThree().withWeb().with(SHOP.config());
 
     @Test
     void releasedClientsStayConnectedThroughTransfersAndKillsOfAnotherRouter(@TempDir Path directory) throws Exception {
@@ -138,6 +143,86 @@ final class ReleasedClient {
         } finally {
             readers.values().forEach(Process::destroyForcibly);
         }
+    }
+
+    @Test
+    void releasedKeyPeerWorksInAManagedGroupThatInvitesIt(@TempDir Path directory) throws Exception {
+        checkManagedGroup("guest", false, directory.resolve("output"));
+    }
+
+    @Test
+    void releasedUserWorksInAManagedGroup(@TempDir Path directory) throws Exception {
+        assumeTrue(Release.given().hasHttpApi(), "0.1.0 has no JWTs");
+        checkManagedGroup("customer", true, directory.resolve("output"));
+    }
+
+    private static void checkManagedGroup(String name, boolean hasJwt, Path output) throws Exception {
+        Release release = Release.given();
+        String group = name + "-order";
+        String backEndName = name + "-api";
+        String seller = name + "-seller";
+        CLUSTER.startAll();
+        WebClient web = WebClient.of(CLUSTER.leader());
+        WebClient backEnd = web.register(backEndName);
+        web.put("/v1/peers/" + backEndName + "/grant", "{'issuer':'shop'}").expect(204);
+        backEnd.put("/v1/issuers/shop/users/" + seller, "{}").expect(200);
+        String groupPath = "/v1/issuers/shop/groups/" + group;
+        backEnd.put(groupPath, "{'title':'Order','members':['" + seller + "']}").expect(200);
+        List<String> arguments = new ArrayList<>(
+                List.of(CLUSTER.follower().clientAddress(), name, group, String.valueOf(release.hasHttpApi())));
+        if (hasJwt) {
+            arguments.add(SHOP.valid(name));
+        }
+        Process old = release.java(ReleasedMember.class, arguments)
+                .redirectErrorStream(true)
+                .redirectOutput(output.toFile())
+                .start();
+        try (PeerLinkClient member = PeerLinkClient.builder()
+                .servers(CLUSTER.servers())
+                .jwt(seller, () -> SHOP.valid(seller))
+                .build()
+                .connect()) {
+            Queue<String> received = new ConcurrentLinkedQueue<>();
+            member.subscribe(message -> received.add(message.from() + " " + message.text()));
+            await().atMost(WAIT)
+                    .untilAsserted(() -> assertThat(Files.readAllLines(output)).contains("started"));
+            if (hasJwt) {
+                backEnd.put(groupPath, "{'members':['" + name + "']}").expect(200);
+            } else {
+                backEnd.put("/v1/groups/" + group + "/invitations/" + name, "").expect(204);
+            }
+            await().atMost(WAIT).until(() -> member.members(group).join().size() == 2);
+            backEnd.send(group, "shipped").expect(201);
+            member.send(OutgoingMessage.text(group, "enjoy"));
+
+            assertThat(old.waitFor(WAIT.toSeconds(), TimeUnit.SECONDS)).isTrue();
+            assertThat(old.exitValue()).as("%s", Files.readString(output)).isZero();
+            assertThat(received).containsExactly(backEndName + " shipped", name + " thanks");
+            assertThat(backEnd.get("/v1/conversations/" + group + "/messages/1/status")
+                            .column("recipients", "peer", "state"))
+                    .containsExactly(name + " READ", seller + " DELIVERED");
+        } finally {
+            old.destroyForcibly();
+        }
+
+        List<String> expected = new ArrayList<>(List.of(
+                "started",
+                "message " + backEndName + " shipped",
+                "message " + seller + " enjoy",
+                "receipt DELIVERED " + seller,
+                "status " + seller + " DELIVERED",
+                "groups [" + group + "]",
+                "member " + name + " MEMBER",
+                "member " + seller + " MEMBER",
+                "stored shipped",
+                "stored enjoy",
+                "stored thanks"));
+        if (release.hasHttpApi()) {
+            expected.add("conversation " + group);
+        }
+        assertThat(Files.readAllLines(output))
+                .filteredOn(line -> !line.contains(" INFO "))
+                .containsExactlyElementsOf(expected);
     }
 
     private static void lead(LocalRouter router) {
