@@ -1,24 +1,26 @@
 import { Cancellations } from "./cancellations.js";
 import { Connection } from "./connection.js";
+import { ConversationList } from "./conversation-list.js";
 import { Credentials } from "./credentials.js";
 import { clusterChanged, PeerLinkError, unavailable } from "./errors.js";
 import { requireHandler } from "./handlers.js";
 import { HttpApi } from "./http.js";
+import { Feed } from "./live/feed.js";
 import { number, parseId, sendRequest, withoutCancellation } from "./messages.js";
 import { limitsOf, reportUnknownOptions, urlsOf, webSocketOf } from "./options.js";
 import { Outbox } from "./outbox.js";
 import { Queue } from "./queue.js";
+import { ReadMarks } from "./read-marks.js";
 import { Requests } from "./requests.js";
 import { scheduleRequest } from "./schedules.js";
 import { Signals } from "./signals.js";
 import { Subscription } from "./subscription.js";
 import { backoff, sleep, until } from "./time.js";
-import { Feed } from "./timeline/feed.js";
 import { Timeline } from "./timeline/timeline.js";
 import { Tracker } from "./tracker.js";
 import { reportUnknown } from "./unknown-options.js";
 
-/** @import { Receipt, SendOptions, Sent } from "./messages.js" */
+/** @import { Message, Receipt, SendOptions, Sent } from "./messages.js" */
 /** @import { Attached, Frame } from "./wire.js" */
 /** @import { Notice } from "./notices.js" */
 /** @import { Options, State } from "./options.js" */
@@ -42,6 +44,7 @@ export class PeerLinkClient {
   #tracker;
   #requests;
   #signals;
+  #readMarks;
   #mayReceive;
   #cancellations = new Cancellations();
   #feed = new Feed();
@@ -49,6 +52,8 @@ export class PeerLinkClient {
   #workers = new Set();
   /** @type {Subscription | undefined} */
   #subscription;
+  /** @type {Set<(message: Message) => unknown>} */
+  #messageListeners = new Set();
   /** @type {Set<(receipt: Receipt) => void>} */
   #receiptListeners = new Set();
   /** @type {Set<(notice: Notice) => void>} */
@@ -76,6 +81,8 @@ export class PeerLinkClient {
       client.#end(refusals.latest ?? lastError ?? unavailable("no router accepted the session in time"));
     }
     if (client.#failure) throw client.#failure;
+    // Only now, so that the caller can add its listeners before the first message arrives.
+    if (options.autoConfirm) client.#subscribe((message) => client.#messageListeners.forEach((listener) => client.#notify(listener, message)), {});
     return client;
   }
 
@@ -111,6 +118,12 @@ export class PeerLinkClient {
     this.#tracker = new Tracker(http, () => this.#subscription?.stopped === false);
     this.#requests = new Requests({ http, send: this.send.bind(this), report: this.#report.bind(this) });
     this.#signals = new Signals(this.#connection, this.#notify.bind(this), this.#report.bind(this));
+    this.#readMarks = new ReadMarks({
+      submit: (request) => this.#submit({ request }),
+      subscription: () => this.#subscription,
+      feed: this.#feed,
+      report: (error) => this.#report(error),
+    });
   }
 
   get state() {
@@ -124,10 +137,8 @@ export class PeerLinkClient {
    * @param {SendOptions} [options]
    * @returns {Promise<Sent>}
    */
-  async send(to, content, options = {}) {
-    const sent = /** @type {Sent} */ (await this.#submit(sendRequest(to, content, options)));
-    this.#feed.sent(sent.conversation);
-    return sent;
+  send(to, content, options = {}) {
+    return this.#send(to, content, options);
   }
 
   /**
@@ -193,17 +204,20 @@ export class PeerLinkClient {
   }
 
   /**
-   * Opens a conversation as a list that keeps itself current. Other peers' messages and receipts arrive at once only with `subscribe`.
+   * Opens a conversation as a list that keeps itself current. Other peers' messages and receipts arrive at once only with a subscription.
    * @param {string} name a peer or a group
    * @param {import("./timeline/timeline.js").TimelineOptions} [options]
    */
   timeline(name, options = {}) {
-    this.#requireOpen();
-    const host = { self: this.name, http: this.http, feed: this.#feed, send: this.send.bind(this), notify: this.#notify.bind(this) };
-    const timeline = new Timeline(host, name, options);
-    // The router acknowledges a new selection, which starts the first read. An earlier read could miss a change.
-    if (!(this.#mayReceive && this.#signals.watchForTimelines())) void timeline.refresh();
-    return timeline;
+    return this.#start(new Timeline(this.#listHost(), name, options), Boolean(options.typing));
+  }
+
+  /**
+   * Opens this peer's conversations as a list that keeps itself current. Other peers' messages arrive at once only with a subscription.
+   * @param {import("./conversation-list.js").ConversationListOptions} [options]
+   */
+  conversationList(options = {}) {
+    return this.#start(new ConversationList(this.#listHost(), options), false);
   }
 
   /**
@@ -231,6 +245,18 @@ export class PeerLinkClient {
    */
   subscribeToReceipts(options = {}) {
     this.#subscribe(undefined, options);
+  }
+
+  /**
+   * Adds a listener for the messages of a client with `autoConfirm`. The client confirms a message even if a listener fails.
+   * @param {(message: Omit<Message, "attempt" | "reject">) => unknown} listener
+   * @returns {() => void} removes the listener
+   */
+  onMessage(listener) {
+    requireHandler(listener);
+    if (!this.#options.autoConfirm) throw new TypeError("onMessage needs the option autoConfirm; without it, use subscribe");
+    this.#messageListeners.add(listener);
+    return () => void this.#messageListeners.delete(listener);
   }
 
   /**
@@ -270,13 +296,12 @@ export class PeerLinkClient {
   }
 
   /**
-   * Marks a conversation as read up to a confirmed message. Inside the handler, use `message.markRead()` instead.
+   * Marks a conversation as read up to a message that has reached this client. It resolves once the confirmed messages are marked.
    * @param {string} id
    */
   async markRead(id) {
     const { conversation, sequence } = parseId(id);
-    this.#subscription?.flush();
-    await this.#submit({ request: { mark_read: { conversation, up_to_sequence: String(sequence) } } });
+    await this.#readMarks.mark(conversation, sequence);
   }
 
   /**
@@ -315,6 +340,46 @@ export class PeerLinkClient {
     if (this.#closing) throw new PeerLinkError("CLOSED", "the client is closing", { hint: "connect again with a new client" });
   }
 
+  /** @returns {import("./timeline/timeline.js").Host} */
+  #listHost() {
+    this.#requireOpen();
+    return {
+      self: this.name,
+      http: this.http,
+      feed: this.#feed,
+      readMarks: this.#readMarks,
+      send: this.#send.bind(this),
+      timeoutMs: limitsOf(this.#options).requestTimeoutMs,
+      stalled: (error) => {
+        if (this.#state === "connected") this.#report(error);
+      },
+      notify: this.#notify.bind(this),
+    };
+  }
+
+  /**
+   * @template {Timeline | ConversationList} L
+   * @param {L} list
+   * @param {boolean} typing
+   */
+  #start(list, typing) {
+    // The router acknowledges a new selection, which starts the first read. An earlier read could miss a change.
+    if (!(this.#mayReceive && this.#signals.watchForLists(typing))) void list.refresh();
+    return list;
+  }
+
+  /**
+   * @param {string} to
+   * @param {string | Uint8Array} content
+   * @param {SendOptions} options
+   * @param {object} [series]
+   */
+  async #send(to, content, options, series) {
+    const sent = /** @type {Sent} */ (await this.#submit({ ...sendRequest(to, content, options), series }));
+    this.#feed.sent(sent.conversation);
+    return sent;
+  }
+
   /** @param {Parameters<Outbox["submit"]>[0]} item */
   async #submit(item) {
     if (this.#failure) throw this.#failure;
@@ -327,11 +392,15 @@ export class PeerLinkClient {
    */
   #subscribe(handler, options) {
     this.#requireOpen();
-    if (this.#subscription) throw new PeerLinkError("ALREADY_SUBSCRIBED", "a client has at most one subscription", { hint: "share one handler, or connect a second client" });
+    if (this.#subscription) {
+      const hint = "share one handler, connect a second client, or use autoConfirm with onMessage";
+      throw new PeerLinkError("ALREADY_SUBSCRIBED", "a client has at most one subscription", { hint });
+    }
     this.#subscription = new Subscription(
       {
         connection: this.#connection,
         submit: (request) => this.#submit({ request }),
+        readMarks: this.#readMarks,
         reply: this.reply.bind(this),
         isReply: (message) => this.#requests.isReply(message),
         receiptArrived: (receipt) => this.#tracker.record(receipt),
@@ -360,7 +429,9 @@ export class PeerLinkClient {
     // In this order, because a read mark must follow the confirmation of its message.
     this.#subscription?.start(attached);
     this.#outbox.resend();
+    this.#readMarks.resend();
     this.#signals.resend();
+    this.#feed.reconnected();
     this.#setState("connected");
   }
 

@@ -519,7 +519,7 @@ export class HttpApi {
       let timer = abortAfter(timeoutMs + (body?.length ?? 0) / UPLOAD_BYTES_PER_MS);
       signal?.addEventListener("abort", () => call.abort(), { signal: call.signal });
       try {
-        signal?.throwIfAborted();
+        if (signal?.aborted) throw signal.reason;
         const response = await this.#fetch(url, { method, headers, body, redirect: "error", signal: call.signal });
         return await resultOf(response, (text) => {
           clearTimeout(timer);

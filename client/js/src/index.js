@@ -61,6 +61,12 @@ export { HttpApi } from "./http.js";
 /** @typedef {import("./timeline/timeline.js").TimelineItem} TimelineItem */
 /** @typedef {import("./timeline/window.js").TimelineMessage} TimelineMessage */
 /** @typedef {import("./timeline/pending.js").PendingMessage} PendingMessage */
+/** @typedef {import("./timeline/relay.js").RelayedSend} RelayedSend */
+/** @typedef {import("./timeline/relay.js").RelayedEdit} RelayedEdit */
+/** @typedef {import("./conversation-list.js").ConversationList} ConversationList */
+/** @typedef {import("./conversation-list.js").ConversationListOptions} ConversationListOptions */
+/** @typedef {import("./conversation-list.js").ConversationItem} ConversationItem */
+/** @typedef {import("./conversation-list.js").MessagePreview} MessagePreview */
 /** @typedef {import("./membership.js").ManagedGroup} ManagedGroup */
 /** @typedef {import("./blocks.js").Blocks} Blocks */
 /** @typedef {import("./tokens.js").Tokens} Tokens */

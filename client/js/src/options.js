@@ -11,6 +11,7 @@ import { reportUnknown } from "./unknown-options.js";
  * @property {typeof fetch} [fetch] replaces `globalThis.fetch`
  * @property {(error: PeerLinkError) => void} [onError] gets the errors that belong to no call; the default is `console.error`
  * @property {(state: State) => void} [onState]
+ * @property {boolean} [autoConfirm] the client subscribes by itself, and confirms each message once it has called the `onMessage` listeners
  * @property {boolean} [exactStates] reports every state as it is, and new programs should set it. Otherwise a cancellation appears as
  *     EXPIRED until the first call of `cancel`, `retract`, `schedule` or `onNotice`
  * @property {boolean} [reportCancellations] has the same effect as `exactStates`
@@ -37,7 +38,7 @@ const DEFAULTS = {
   maxOutboxBytes: 32 << 20,
 };
 
-const KNOWN = ["url", "token", "WebSocket", "fetch", "onError", "onState", "exactStates", "reportCancellations", ...Object.keys(DEFAULTS)];
+const KNOWN = ["url", "token", "WebSocket", "fetch", "onError", "onState", "autoConfirm", "exactStates", "reportCancellations", ...Object.keys(DEFAULTS)];
 
 /** @typedef {typeof DEFAULTS} Limits */
 

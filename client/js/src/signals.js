@@ -32,7 +32,8 @@ export class Signals {
   #watch;
   /** @type {((id: string) => void) | undefined} */
   #onCancelledJob;
-  #forTimelines = false;
+  #forLists = false;
+  #forTypists = false;
   #unacknowledged = false;
 
   /**
@@ -68,10 +69,14 @@ export class Signals {
     if (isNew && this.#connection.supportsFormat14) this.resend();
   }
 
-  /** Adds what timelines need to every selection. Returns true if the router has yet to acknowledge a selection. */
-  watchForTimelines() {
-    if (!this.#forTimelines) {
-      this.#forTimelines = this.#unacknowledged = true;
+  /**
+   * Adds what timelines and conversation lists need to every selection. Returns true if the router has yet to acknowledge a selection.
+   * @param {boolean} typing
+   */
+  watchForLists(typing) {
+    if (!this.#forLists || (typing && !this.#forTypists)) {
+      this.#forLists = this.#unacknowledged = true;
+      this.#forTypists ||= typing;
       this.resend();
     }
     return this.#unacknowledged;
@@ -80,12 +85,13 @@ export class Signals {
   resend() {
     const { attached, supportsFormat14, supportsFormat15 } = this.#connection;
     const jobs = this.#onCancelledJob && supportsFormat14 ? { cancelled_jobs: true } : undefined;
-    if (!(this.#watch ?? jobs ?? this.#forTimelines) || !attached) return;
+    if (!(this.#watch ?? jobs ?? this.#forLists) || !attached) return;
     const { onSent, onRead, onTyping, onChanged, onGroupChanged, onMuteChanged, presenceOf } = this.#watch ?? {};
-    const changes = supportsFormat15 && (onChanged ?? onGroupChanged ?? onMuteChanged ?? this.#forTimelines) ? { changes: true } : undefined;
-    const own = Boolean(onSent ?? onRead ?? this.#forTimelines);
+    const changes = supportsFormat15 && (onChanged ?? onGroupChanged ?? onMuteChanged ?? this.#forLists) ? { changes: true } : undefined;
+    const own = Boolean(onSent ?? onRead ?? this.#forLists);
     if (supportsQueues(attached)) {
-      this.#connection.send({ watch: { own_activity: own, typing: Boolean(onTyping), presence_of: presenceOf, ...jobs, ...changes } });
+      const typing = Boolean(onTyping ?? this.#forTypists);
+      this.#connection.send({ watch: { own_activity: own, typing, presence_of: presenceOf, ...jobs, ...changes } });
     } else {
       this.#report(new PeerLinkError("UPGRADE_PENDING", "the leader does not support signals", { hint: "upgrade all routers", retryable: true }));
     }

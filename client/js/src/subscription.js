@@ -25,6 +25,7 @@ import { reportUnknown } from "./unknown-options.js";
  * @typedef {object} Host
  * @property {import("./connection.js").Connection} connection
  * @property {(request: Outgoing) => Promise<unknown>} submit
+ * @property {import("./read-marks.js").ReadMarks} readMarks
  * @property {Replier} reply
  * @property {(message: Content) => Promise<boolean>} isReply whether the message answers a request of this client
  * @property {(receipt: Receipt) => void} receiptArrived called at once, even while the handler is busy
@@ -171,6 +172,16 @@ export class Subscription {
     this.#sendReadMarks(position);
   }
 
+  /**
+   * Whether a message has arrived, and waits for its handler or is being handled.
+   * @param {string} conversation
+   * @param {number} sequence
+   */
+  holds(conversation, sequence) {
+    const isMessage = (/** @type {Entry} */ { message }) => message?.sequence === sequence && message.conversation === conversation;
+    return !this.#stopped && this.#queue.some(isMessage);
+  }
+
   /** No further handler call starts. A running call is still confirmed. */
   stop() {
     this.#stopped = true;
@@ -219,6 +230,7 @@ export class Subscription {
       }
       failures = 0;
       this.#handled = Math.max(this.#handled, entry.sequence);
+      if (entry.message && this.#host.readMarks.isSeen(entry.message)) this.#readMarks.set(entry.message, entry.sequence);
       // After a reconnect the entry is no longer in the queue, and its credit belonged to the old stream.
       if (this.#queue[0] === entry) {
         this.#queue.shift();
@@ -324,9 +336,7 @@ export class Subscription {
       this.#readMarks.delete(message);
       due.set(message.conversation, Math.max(message.sequence, due.get(message.conversation) ?? 0));
     }
-    for (const [conversation, upTo] of due) {
-      this.#host.submit({ mark_read: { conversation, up_to_sequence: String(upTo) } }).catch(this.#host.report);
-    }
+    for (const [conversation, upTo] of due) this.#host.readMarks.markConfirmed(conversation, upTo);
   }
 
   #flushSoon() {

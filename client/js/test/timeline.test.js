@@ -1,28 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { eventually, FakeCluster } from "./support/fake.js";
-
-const stored = (sequence, text, sender = "bob") => ({ id: `alice~bob/${sequence}`, sender, text, content_type: "text/plain" });
-const page = (messages, revision = "r1") => Response.json({ messages, more: false, revision });
-const problem = (code) => Response.json({ code }, { status: 400, headers: { "Content-Type": "application/problem+json" } });
-
-/** Opens a timeline whose HTTP requests wait until the test responds. */
-async function open(t, { format = 15, ...options } = {}) {
-  const cluster = new FakeCluster();
-  cluster.attached.supported_format = format;
-  const calls = [];
-  const fetch = async (url) =>
-    url.pathname === "/v1/me" ? Response.json({ name: "alice", scopes: ["receive"] }) : new Promise((resolve) => calls.push({ resolve }));
-  const client = await cluster.connect(t, { fetch });
-  const timeline = client.timeline("Bob", options);
-  const next = () => eventually(() => calls.length > 0).then(() => calls.shift());
-  const read = async (...responses) => {
-    const done = timeline.refresh();
-    for (const response of responses) (await next()).resolve(typeof response === "function" ? response() : response);
-    await done;
-  };
-  return { cluster, client, timeline, read, texts: () => timeline.items.map(({ text }) => text) };
-}
+import { open, page, problem, stored } from "./support/lists.js";
 
 test("a late delivery does not undo an edit, and a late page does not drop a delivery", async (t) => {
   const { cluster, read, texts } = await open(t);

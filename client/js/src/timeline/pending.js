@@ -3,11 +3,12 @@ import { outcomeUnknown, PeerLinkError } from "../errors.js";
 import { fromBase64, sendRequest } from "../messages.js";
 
 /** @import { SendOptions, Sent } from "../messages.js" */
+/** @import { TimelineMessage } from "./window.js" */
 
 /**
- * A message that is not SENT yet. With `error`, it waits for `retry` or `discard`.
- * @typedef {{key: string, pending: true, sender: string, sentAt: Date, body: Uint8Array, text: string, inReplyTo: string | undefined,
- *     error: PeerLinkError | undefined}} PendingMessage
+ * A message that is not SENT yet. With `error`, it waits for `retry` or `discard`, unless the timeline `repeats` it after the outage.
+ * @typedef {{key: string, pending: true, sender: string, sentAt: Date, body: Uint8Array, text: string, contentType: string,
+ *     headers: Record<string, string>, inReplyTo: string | undefined, error: PeerLinkError | undefined, repeats: boolean}} PendingMessage
  */
 
 /**
@@ -32,10 +33,12 @@ const INTERRUPTIONS = ["OUTCOME_UNKNOWN", "UNAVAILABLE", "CLOSED"];
 export class PendingSends {
   /** @type {Map<string, Entry>} */
   #entries = new Map();
+  /** @type {Map<string, string>} the keys of the latest accepted sends, by message id */
+  #keys = new Map();
   #host;
 
   /**
-   * @param {{self: string, to: string, send: import("./timeline.js").Host["send"], changed: () => void,
+   * @param {{self: string, to: string, writer: import("./writer.js").Writer, changed: () => void,
    *     accepted: (message: import("../results.js").StoredMessage) => void}} host
    * @param {SavedSend[]} saved
    */
@@ -52,18 +55,25 @@ export class PendingSends {
   }
 
   /**
-   * The history can show a message before its outcome tells its id. Such a send is left out, so that it does not appear twice.
-   * @param {import("./window.js").TimelineMessage[]} shown
+   * Appends the pending sends to the messages, and gives an accepted message the key that it had while it was pending. The history can
+   * show a message before its outcome tells its id. Such a message takes the place of its send, so that it does not appear twice.
+   * @param {TimelineMessage[]} messages
    */
-  besides(shown) {
+  after(messages) {
+    const shown = messages.map((message) => (this.#keys.has(message.id) ? { ...message, key: this.#keys.get(message.id) ?? "" } : message));
+    const pending = [];
     let matched = 0;
-    return [...this.#entries.values()].flatMap(({ draft, message }) => {
+    for (const { draft, message } of this.#entries.values()) {
       const after = Math.max(matched, draft.after);
-      const twin = shown.find(({ sequence, sender, text }) => sequence > after && sender === message.sender && text === message.text);
-      if (!twin || message.error) return [message];
-      matched = twin.sequence;
-      return [];
-    });
+      const twin = shown.findIndex(({ sequence, sender, text }) => sequence > after && sender === message.sender && text === message.text);
+      if (twin < 0 || (message.error && !message.repeats)) {
+        pending.push(message);
+      } else {
+        matched = shown[twin].sequence;
+        shown[twin] = { ...shown[twin], key: draft.key };
+      }
+    }
+    return [...shown, ...pending];
   }
 
   /**
@@ -80,21 +90,28 @@ export class PendingSends {
     const key = crypto.getRandomValues(new Uint32Array(4)).join("-");
     const contentType = request.send.content_type ?? "";
     const idempotencyKey = options.idempotencyKey ?? (keyed ? key : undefined);
+    // The interrupted sends go first, so that this one cannot overtake them.
+    this.resume();
     return this.#send({ key, body: request.send.bodies[0], options: { ...options, contentType, idempotencyKey }, at: Date.now(), after });
   }
 
   /** @param {string} key */
   async retry(key) {
     const entry = this.#entries.get(key);
-    return entry?.message.error ? this.#send(entry.draft) : undefined;
+    if (!entry?.message.error) return undefined;
+    const repeated = this.resume().get(key);
+    return repeated ?? this.#send(entry.draft);
   }
 
-  /** Repeats the interrupted sends that cannot be doubled. */
+  /** Repeats the interrupted sends that cannot be doubled, oldest first. Returns their results by key. */
   resume() {
+    /** @type {Map<string, Promise<Sent | undefined>>} */
+    const results = new Map();
     for (const { draft, message } of this.#entries.values()) {
-      const isSafe = draft.options.idempotencyKey && Date.now() - draft.at < REPEATABLE_MS;
-      if (isSafe && INTERRUPTIONS.includes(message.error?.code ?? "")) void this.#send(draft);
+      if (isRepeatable(draft, message.error)) results.set(draft.key, this.#send(draft));
+      else if (message.repeats) this.#put(draft, message.error);
     }
+    return results;
   }
 
   /** @param {string} key */
@@ -108,15 +125,16 @@ export class PendingSends {
    * @returns {Promise<Sent | undefined>}
    */
   async #send(draft) {
-    const { self: sender, to, send, accepted, changed } = this.#host;
-    const { contentType, headers, inReplyTo } = draft.options;
-    const { body } = this.#put(draft);
+    const { self: sender, to, writer, accepted, changed } = this.#host;
+    const message = this.#put(draft);
     changed();
     try {
-      const sent = await send(to, body, draft.options);
+      const sent = await writer.send(message, draft.options, draft.at + REPEATABLE_MS);
       this.#entries.delete(draft.key);
+      this.#keys.set(sent.id, draft.key);
+      if (this.#keys.size > SENDS_MAX) this.#keys.delete(this.#keys.keys().next().value ?? "");
       for (const other of this.#entries.values()) other.draft.after = Math.max(other.draft.after, sent.sequence);
-      const content = { content_type: contentType || "text/plain; charset=utf-8", headers, in_reply_to: inReplyTo, body_base64: draft.body };
+      const content = { content_type: message.contentType, headers: message.headers, in_reply_to: message.inReplyTo, body_base64: draft.body };
       const group = sent.conversation.includes("~") ? undefined : to;
       accepted({ id: sent.id, sender, group, sent_at: sent.sentAt.toJSON(), expires_at: "", ...content });
       return sent;
@@ -134,11 +152,21 @@ export class PendingSends {
    */
   #put(draft, error) {
     const { key, at, options } = draft;
+    const { headers = {}, inReplyTo } = options;
+    const contentType = options.contentType || "text/plain; charset=utf-8";
     const body = fromBase64(draft.body);
-    const text = decodeText(body, options.contentType);
+    const content = { body, text: decodeText(body, contentType), contentType, headers, inReplyTo };
     /** @type {PendingMessage} */
-    const message = { key, pending: true, sender: this.#host.self, sentAt: new Date(at), body, text, inReplyTo: options.inReplyTo, error };
+    const message = { key, pending: true, sender: this.#host.self, sentAt: new Date(at), ...content, error, repeats: isRepeatable(draft, error) };
     this.#entries.set(key, { draft, message });
     return message;
   }
+}
+
+/**
+ * @param {Draft} draft
+ * @param {PeerLinkError | undefined} error
+ */
+function isRepeatable({ options, at }, error) {
+  return Boolean(options.idempotencyKey) && Date.now() - at < REPEATABLE_MS && INTERRUPTIONS.includes(error?.code ?? "");
 }

@@ -1,11 +1,15 @@
-import { isTransient, PeerLinkError } from "../errors.js";
-import { requireHandler } from "../handlers.js";
-import { positive } from "../options.js";
-import { backoff } from "../time.js";
+import { PeerLinkError } from "../errors.js";
+import { Observed } from "../live/observed.js";
+import { Reads } from "../live/reads.js";
+import { parseId, toBase64 } from "../messages.js";
+import { checkedSegment, positive } from "../options.js";
 import { reportUnknown } from "../unknown-options.js";
+import { PendingChanges } from "./changes.js";
 import { PendingSends } from "./pending.js";
 import { HistoryReader } from "./reader.js";
+import { Typing } from "./typing.js";
 import { MessageWindow } from "./window.js";
+import { Writer } from "./writer.js";
 
 /** @import { SendOptions, Sent } from "../messages.js" */
 
@@ -16,47 +20,44 @@ import { MessageWindow } from "./window.js";
  * @property {string | null} [saved] a result of `save`; one of another peer, conversation or format is ignored
  * @property {number} [maxMessages] how many messages the list holds, up to 1,000
  * @property {number} [refreshMs] the longest time between two reads, which find what no signal reports, such as trimming
+ * @property {boolean} [typing] asks the routers for the signals that fill `typists`
+ * @property {import("./relay.js").SendFunction} [send] posts each message to the application instead of the routers
+ * @property {import("./relay.js").EditFunction} [edit] posts each edit to the application instead of the routers
  */
 
 /**
  * @typedef {object} Host
  * @property {string} self
  * @property {import("../http.js").HttpApi} http
- * @property {import("./feed.js").Feed} feed
- * @property {(to: string, content: Uint8Array, options: SendOptions) => Promise<Sent>} send
- * @property {<T>(listener: (value: T) => unknown, value: T) => unknown} notify
+ * @property {import("../live/feed.js").Feed} feed
+ * @property {import("../read-marks.js").ReadMarks} readMarks
+ * @property {(to: string, content: Uint8Array, options: SendOptions, series?: object) => Promise<Sent>} send
+ * @property {number} timeoutMs
+ * @property {(error: PeerLinkError) => void} stalled
+ * @property {import("../live/observed.js").Notify} notify
  */
 
+/** Releases may add fields without changing it. */
 const SAVED_FORMAT = 1;
-/** The events within this time share one read. */
-const GATHER_MS = 100;
-const RETRY_MIN_MS = 500;
-const RETRY_MAX_MS = 10_000;
 
 /** One conversation as an observable list. Get it from `client.timeline(name)`. */
 export class Timeline {
   #host;
+  /** The ids that the name can stand for. */
+  #conversations;
   #window;
   #reader;
-  #pending;
+  #reads;
+  #writer;
+  #sends;
+  #changes;
+  #typing;
+  /** @type {Observed<TimelineItem>} */
+  #observed;
   #unfollow;
-  /** @type {Set<(items: readonly TimelineItem[]) => unknown>} */
-  #listeners = new Set();
-  /** @type {readonly TimelineItem[] | undefined} */
-  #items;
-  /** @type {PeerLinkError | undefined} */
-  #error;
-  /** The end of the reads, which run one at a time. */
-  #reads = Promise.resolve();
-  /** @type {Map<string, Promise<void>>} the reads that a further request of the same kind can share */
-  #shared = new Map();
   /** The states may be outdated from this sequence on. */
   #statesFrom = 0;
-  #failures = 0;
-  /** @type {ReturnType<typeof setTimeout> | undefined} */
-  #readTimer;
   #refreshTimer;
-  #notifying = false;
   #closed = false;
 
   /**
@@ -64,40 +65,41 @@ export class Timeline {
    * @param {string} name
    * @param {TimelineOptions} options
    */
-  constructor(host, name, { saved, maxMessages = 200, refreshMs = 60_000, ...unknown }) {
+  constructor(host, name, { saved, maxMessages = 200, refreshMs = 60_000, typing, send, edit, ...unknown }) {
     reportUnknown("timeline", unknown);
     /** @readonly */
     this.name = name.toLowerCase();
     this.#host = host;
+    this.#conversations = [this.name, [host.self, this.name].sort().join("~")];
     positive("refreshMs", refreshMs);
     const state = parseSaved(saved, this.#label);
+    const changed = () => this.#observed.changed();
+    this.#observed = new Observed({
+      items: () => this.#sends.after(this.#changes.over(this.#window.entries.map(({ message }) => message))),
+      status: () => [this.loaded, this.hasOlder, this.hasNewer, this.trimmedUpTo, this.error?.code, this.typists],
+      notify: host.notify,
+    });
     this.#window = new MessageWindow(positive("maxMessages", maxMessages, 1_000), state?.window);
     this.#reader = new HistoryReader(host.http, this.name, this.#window);
     this.#reader.revision = state?.revision;
-    const message = this.#addLive.bind(this);
-    this.#pending = new PendingSends({ ...host, to: this.name, accepted: message, changed: () => this.#changed() }, state?.pending ?? []);
-    this.#unfollow = host.feed.add({
-      conversations: [this.name, [host.self, this.name].sort().join("~")],
-      message,
-      outdated: (statesFrom) => this.#readSoon(statesFrom),
-      retracted: () => {
-        // With revisions, a signal follows, which the routers pace for large groups.
-        if (!this.#reader.revision) this.#readSoon();
-      },
-      missed: () => void this.refresh(),
-      close: () => this.close(),
-    });
+    this.#reads = new Reads({ catchUp: () => this.#catchUp(), ended: () => this.#afterRead() });
+    const writer = (this.#writer = new Writer(host, this.name, { send, edit }));
+    const readSoon = () => this.#reads.catchUpSoon();
+    const accepted = (/** @type {import("../results.js").StoredMessage} */ message) => {
+      this.#addLive(message);
+      readSoon();
+    };
+    this.#sends = new PendingSends({ self: host.self, to: this.name, writer, accepted, changed }, state?.pending ?? []);
+    this.#changes = new PendingChanges({ apply: (change) => writer.change(change), applied: readSoon, changed }, state?.changes ?? []);
+    this.#typing = new Typing({ signal: () => host.http.typing(this.name), changed });
+    this.#unfollow = this.#follow(Boolean(typing));
     this.#refreshTimer = setInterval(() => this.refresh(), refreshMs);
-    this.#pending.resume();
+    this.#sends.resume();
   }
 
-  /** The messages, oldest first, and then the pending sends. The array is replaced on every change. */
+  /** The messages, oldest first, and then the pending sends. The array is replaced only when an item or another property changes. */
   get items() {
-    if (!this.#items) {
-      const messages = this.#window.entries.map(({ message }) => message);
-      this.#items = [...messages, ...this.#pending.besides(messages)];
-    }
-    return this.#items;
+    return this.#observed.items;
   }
 
   /** Whether the list has been filled from the history or from a saved state. */
@@ -121,20 +123,19 @@ export class Timeline {
 
   /** Why the last read failed. The methods that read set it instead of rejecting. */
   get error() {
-    return this.#error;
+    return this.#reads.error;
+  }
+
+  /** The other peers that are typing. It needs the option `typing`. */
+  get typists() {
+    return this.#typing.peers;
   }
 
   /**
-   * Calls the listener with the current items, and again after changes of the items or the other properties.
-   * @param {(items: readonly TimelineItem[]) => unknown} listener
-   * @returns {() => void} removes the listener
+   * Calls the listener with the current items, and again after changes of the items or the other properties. Returns its undo.
+   * @type {(listener: (items: readonly TimelineItem[]) => unknown) => () => void}
    */
-  subscribe(listener) {
-    requireHandler(listener);
-    this.#listeners.add(listener);
-    this.#host.notify(listener, this.items);
-    return () => void this.#listeners.delete(listener);
-  }
+  subscribe = (listener) => this.#observed.subscribe(listener);
 
   /**
    * Adds a pending item and sends it. If that fails, it resolves with undefined, and the item stays with its `error`.
@@ -142,20 +143,76 @@ export class Timeline {
    * @param {SendOptions} [options]
    */
   async send(content, options = {}) {
-    if (this.#closed) throw new PeerLinkError("CLOSED", "the timeline is closed", { hint: "open a new timeline" });
+    this.#requireOpen();
     void this.loadNewest();
+    this.#typing.sent();
     // A cluster without revisions may also be too old for idempotency keys.
-    return this.#pending.add(content, options, { after: this.#window.last, keyed: this.#reader.revision !== null });
+    return this.#sends.add(content, options, { after: this.#window.last, keyed: this.#reader.revision !== null || this.#writer.relaysSends });
   }
 
-  /** @param {string} key of a pending item with an error */
-  retry(key) {
-    return this.#pending.retry(key);
+  /**
+   * Replaces the body of this peer's message, and keeps its content type. Like the other changes, it shows at once and outlasts an
+   * outage. If it is refused, it resolves with false, and the message gets the `error`.
+   * @param {string} id
+   * @param {string | Uint8Array} content
+   */
+  async edit(id, content) {
+    const isText = typeof content === "string";
+    if (!isText && !(content instanceof Uint8Array)) throw new TypeError("the content must be a string or a Uint8Array");
+    return this.#change({ type: "edit", id, body: toBase64(isText ? new TextEncoder().encode(content) : content), isText, at: Date.now() });
   }
 
-  /** @param {string} key of a pending item with an error */
+  /**
+   * @param {string} id
+   * @param {string} key such as an emoji
+   */
+  async react(id, key) {
+    checkedSegment("key", key);
+    return this.#change({ type: "react", id, key });
+  }
+
+  /**
+   * @param {string} id
+   * @param {string} key
+   */
+  async unreact(id, key) {
+    checkedSegment("key", key);
+    return this.#change({ type: "unreact", id, key });
+  }
+
+  /** @param {string} id */
+  async retract(id) {
+    return this.#change({ type: "retract", id });
+  }
+
+  /**
+   * Repeats the send or the change that failed.
+   * @param {string} key of an item with an error
+   */
+  async retry(key) {
+    const id = this.#idOf(key);
+    return id === undefined ? this.#sends.retry(key) : this.#changes.retry(id).then(() => undefined);
+  }
+
+  /**
+   * Drops the send or the change that failed.
+   * @param {string} key of an item with an error
+   */
   discard(key) {
-    this.#pending.discard(key);
+    this.#changes.discard(this.#idOf(key) ?? key);
+    this.#sends.discard(key);
+  }
+
+  /** Marks the messages up to the newest shown one as read, as soon as they are confirmed. A repeated call costs nothing. */
+  markRead() {
+    const { entries } = this.#window;
+    const { message } = entries.filter((entry) => entry.message.sender !== this.#host.self).at(-1) ?? entries[0] ?? {};
+    if (message && !this.#closed) this.#host.readMarks.see(message.conversation, message.sequence);
+  }
+
+  /** Tells the other participants that this peer is typing. Call it for each keystroke; it sends one signal in 3 seconds. */
+  signalTyping() {
+    if (!this.#closed) this.#typing.signal();
   }
 
   async loadOlder() {
@@ -172,22 +229,22 @@ export class Timeline {
 
   /** Catches up now. */
   refresh() {
-    if (!this.#closed) this.#pending.resume();
+    if (!this.#closed) this.#resumeWrites();
     this.#statesFrom = 0;
-    return this.#catchUp();
+    return this.#reads.catchUp();
   }
 
   /** Returns the state for the option `saved`. It contains the messages' bodies. */
   save() {
-    return JSON.stringify({ label: this.#label, revision: this.#reader.revision, window: this.#window.save(), pending: this.#pending.save() });
+    const pending = { pending: this.#sends.save(), changes: this.#changes.save() };
+    return JSON.stringify({ label: this.#label, revision: this.#reader.revision, window: this.#window.save(), ...pending });
   }
 
-  /** Stops the updates. Sends that are under way continue. */
+  /** Stops the updates. Sends and changes that are under way continue, but are not repeated. */
   close() {
     this.#closed = true;
     this.#unfollow();
-    this.#listeners.clear();
-    clearTimeout(this.#readTimer);
+    for (const part of [this.#observed, this.#reads, this.#writer, this.#typing]) part.close();
     clearInterval(this.#refreshTimer);
   }
 
@@ -195,29 +252,73 @@ export class Timeline {
     return `${SAVED_FORMAT} ${this.#host.self} ${this.name}`;
   }
 
+  /** @param {boolean} typing */
+  #follow(typing) {
+    const readSoon = () => this.#reads.catchUpSoon();
+    return this.#host.feed.add({
+      follows: (conversation) => this.#conversations.includes(conversation),
+      message: (message) => {
+        this.#typing.receive(message.sender, true);
+        this.#addLive(message);
+      },
+      changed: readSoon,
+      sentElsewhere: readSoon,
+      receipt: (firstSequence) => {
+        this.#statesFrom = Math.min(this.#statesFrom, firstSequence);
+        readSoon();
+      },
+      retracted: () => {
+        // With revisions, a signal follows, which the routers pace for large groups.
+        if (!this.#reader.revision) readSoon();
+      },
+      typing: typing ? (peer, stopped) => this.#typing.receive(peer, stopped) : undefined,
+      reconnected: () => this.#resumeWrites(),
+      missed: () => void this.refresh(),
+      close: () => this.close(),
+    });
+  }
+
+  #requireOpen() {
+    if (this.#closed) throw new PeerLinkError("CLOSED", "the timeline is closed", { hint: "open a new timeline" });
+  }
+
+  #resumeWrites() {
+    this.#sends.resume();
+    this.#writer.wake();
+  }
+
+  /** @param {import("./changes.js").Change} change */
+  #change(change) {
+    this.#requireOpen();
+    const { conversation, sequence } = parseId(change.id);
+    if (!this.#conversations.includes(conversation)) {
+      throw new PeerLinkError("BAD_ID", `${change.id} is not in the conversation with ${this.name}`, { hint: "use the id of one of the timeline's items" });
+    }
+    return this.#changes.add({ ...change, id: `${conversation}/${sequence}` });
+  }
+
+  /** @param {string} key */
+  #idOf(key) {
+    const item = this.items.find((each) => each.key === key);
+    return item && !item.pending ? item.id : undefined;
+  }
+
   /** @param {import("../results.js").StoredMessage} message */
   #addLive(message) {
     const before = this.#window.entries;
-    if (this.#window.addLive(message) || !this.loaded) this.#readSoon();
-    if (this.#window.entries !== before) this.#changed();
-  }
-
-  #readSoon(statesFrom = Infinity) {
-    this.#statesFrom = Math.min(this.#statesFrom, statesFrom);
-    const delay = this.#failures === 0 ? GATHER_MS : backoff(this.#failures - 1, RETRY_MIN_MS, RETRY_MAX_MS);
-    if (!this.#closed) this.#readTimer ??= setTimeout(() => this.#catchUp(), delay);
+    if (this.#window.addLive(message) || !this.loaded) this.#reads.catchUpSoon();
+    if (this.#window.entries !== before) this.#observed.changed();
   }
 
   #catchUp() {
-    return this.#enqueue("catch up", () => {
-      // This read may miss what happens from now on.
-      this.#shared.delete("catch up");
-      clearTimeout(this.#readTimer);
-      this.#readTimer = undefined;
-      const outdated = this.#window.entries.find(({ message }) => message.sequence >= this.#statesFrom && this.#mayAdvance(message));
-      this.#statesFrom = Infinity;
-      return this.#reader.catchUp(outdated?.sequence ?? Infinity);
-    });
+    const outdated = this.#window.entries.find(({ message }) => message.sequence >= this.#statesFrom && this.#mayAdvance(message));
+    this.#statesFrom = Infinity;
+    return this.#changes.during(() => this.#reader.catchUp(outdated?.sequence ?? Infinity));
+  }
+
+  #afterRead() {
+    if (this.error) this.#statesFrom = 0;
+    this.#observed.changed();
   }
 
   /**
@@ -230,46 +331,10 @@ export class Timeline {
 
   /** @param {"older" | "newer" | "newest"} direction */
   #page(direction) {
-    return this.#enqueue(direction, async () => {
-      await this.#reader[direction]().finally(() => this.#shared.delete(direction));
+    return this.#reads.page(direction, async () => {
+      await this.#reader[direction]();
       // Live messages were ignored while the page was under way.
-      if (direction !== "older" && !this.hasNewer) this.#readSoon();
-    });
-  }
-
-  /**
-   * @param {string} kind
-   * @param {() => Promise<void>} read
-   */
-  #enqueue(kind, read) {
-    const result = this.#shared.get(kind) ?? (this.#reads = this.#reads.then(() => this.#run(read)));
-    this.#shared.set(kind, result);
-    return result;
-  }
-
-  /** @param {() => Promise<void>} read */
-  async #run(read) {
-    if (this.#closed) return;
-    try {
-      await read();
-      this.#error = undefined;
-      this.#failures = 0;
-    } catch (error) {
-      this.#error = /** @type {PeerLinkError} */ (error);
-      this.#failures++;
-      this.#statesFrom = 0;
-      if (isTransient(error)) this.#readSoon();
-    }
-    this.#changed();
-  }
-
-  #changed() {
-    this.#items = undefined;
-    if (this.#notifying) return;
-    this.#notifying = true;
-    queueMicrotask(() => {
-      this.#notifying = false;
-      this.#listeners.forEach((listener) => this.#host.notify(listener, this.items));
+      if (direction !== "older" && !this.hasNewer) this.#reads.catchUpSoon();
     });
   }
 }
@@ -277,7 +342,8 @@ export class Timeline {
 /**
  * @param {string | null | undefined} saved
  * @param {string} label
- * @returns {{revision?: string | null, window: import("./window.js").SavedWindow, pending: import("./pending.js").SavedSend[]} | undefined}
+ * @returns {{revision?: string | null, window: import("./window.js").SavedWindow, pending: import("./pending.js").SavedSend[],
+ *     changes?: import("./changes.js").SavedChange[]} | undefined}
  */
 function parseSaved(saved, label) {
   try {

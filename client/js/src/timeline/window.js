@@ -3,9 +3,11 @@ import { fromJson, parseId } from "../messages.js";
 /** @import { HistoryPage, Reaction, StateCounts, StoredMessage } from "../results.js" */
 
 /**
- * A message that the routers have accepted. The object is replaced when the message changes.
+ * A message that the routers have accepted. The object is replaced when the message changes. It is `changing` while it shows
+ * a change that the routers have yet to apply, and has an `error` if they refused one.
  * @typedef {Omit<import("../messages.js").Content, "expiresAt"> & {key: string, pending: false, retracted: boolean, withheld: boolean,
- *     reactions: Reaction[], states: StateCounts | undefined}} TimelineMessage
+ *     reactions: Reaction[], states: StateCounts | undefined, changing: boolean,
+ *     error: import("../errors.js").PeerLinkError | undefined}} TimelineMessage
  */
 
 /** @typedef {{sequence: number, json: StoredMessage, message: TimelineMessage}} Entry */
@@ -135,5 +137,7 @@ function entryOf(json, known) {
   if (known && JSON.stringify(known.json) === JSON.stringify(json)) return known;
   const { id: key, retracted = false, withheld = false, reactions = [], states } = json;
   const content = fromJson(json);
-  return { sequence: content.sequence, json, message: { ...content, key, pending: false, retracted, withheld, reactions, states } };
+  /** @type {TimelineMessage} */
+  const message = { ...content, key, pending: false, retracted, withheld, reactions, states, changing: false, error: undefined };
+  return { sequence: content.sequence, json, message };
 }

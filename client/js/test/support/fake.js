@@ -2,6 +2,10 @@ import assert from "node:assert/strict";
 import { connect } from "../../src/index.js";
 import { until } from "../../src/time.js";
 
+// The session and its lists must work in React Native, which has none of these.
+for (const name of ["window", "document", "navigator"]) delete globalThis[name];
+Object.defineProperty(crypto, "subtle", { value: undefined });
+
 export async function eventually(condition, timeoutMs = 20_000) {
   assert.ok(await until(() => Boolean(condition()), performance.now() + timeoutMs), `timed out: ${condition}`);
 }

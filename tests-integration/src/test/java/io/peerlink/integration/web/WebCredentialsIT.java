@@ -1,5 +1,6 @@
 package io.peerlink.integration.web;
 
+import java.util.Objects;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -190,7 +191,7 @@ final class WebCredentialsIT {
             int status = call(
                             web.as(token),
                             "GET /v1/issuers/{issuer}/groups",
-                            operations("peer").get("GET /v1/issuers/{issuer}/groups"),
+                            Objects.requireNonNull(operations("peer").get("GET /v1/issuers/{issuer}/groups")),
                             "")
                     .status();
             assertThat(status).isEqualTo(token.isEmpty() || token.startsWith("plo_") ? 401 : 403);

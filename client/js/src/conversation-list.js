@@ -1,0 +1,278 @@
+import { Observed } from "./live/observed.js";
+import { Reads } from "./live/reads.js";
+import { fromJson } from "./messages.js";
+import { positive } from "./options.js";
+import { reportUnknown } from "./unknown-options.js";
+
+/** @import { Conversation, StoredMessage } from "./results.js" */
+
+/**
+ * The start of a conversation's last message. `text` has at most 200 characters, and `bytes` is the size of the whole body.
+ * @typedef {{id: string, sequence: number, sender: string, sentAt: Date, contentType: string, text: string, bytes: number,
+ *     retracted: boolean}} MessagePreview
+ */
+
+/**
+ * @typedef {object} ConversationItem
+ * @property {string} key the conversation's id
+ * @property {string} name the peer or the group, as `client.timeline` takes it
+ * @property {boolean} group
+ * @property {string | undefined} displayName
+ * @property {Date | undefined} activeAt
+ * @property {MessagePreview | undefined} lastMessage
+ * @property {number} unread
+ * @property {boolean} unreadIsMinimum the routers stopped counting
+ * @property {boolean} muted
+ * @property {Date | undefined} mutedUntil
+ */
+
+/**
+ * @typedef {object} ConversationListOptions
+ * @property {number} [pageSize] how many conversations the first read and each `loadMore` add, up to 1,000
+ * @property {number} [refreshMs] the longest time between two reads, which find what no signal reports, such as an expiry
+ */
+
+/** @typedef {{item: ConversationItem, readUpTo: number}} Row */
+
+const PREVIEW_CHARACTERS_MAX = 200;
+/** A read asks for this many conversations besides those that it expects. */
+const SLACK = 5;
+
+/**
+ * This peer's conversations as an observable list. Get it from `client.conversationList()`. A message or a read mark that continues what
+ * the routers last reported updates the list directly, and any other event causes a read.
+ */
+export class ConversationList {
+  #host;
+  #pageSize;
+  #reads;
+  #unfollow;
+  #refreshTimer;
+  /** @type {Observed<ConversationItem>} */
+  #observed;
+  /** @type {Map<string, Row>} by id, in the routers' order */
+  #rows = new Map();
+  /** @type {string | undefined} where the list continues */
+  #cursor;
+  /** The list has the conversations that were active at this time or later. */
+  #loadedTo = Infinity;
+  /** The next read covers the conversations that were active at this time or later. */
+  #readBackTo = Infinity;
+  /** @type {Set<string>} the conversations with an event that the response to the current read may not show */
+  #overtaken = new Set();
+
+  /**
+   * @param {{self: string, http: import("./http.js").HttpApi, feed: import("./live/feed.js").Feed,
+   *     notify: import("./live/observed.js").Notify}} host
+   * @param {ConversationListOptions} options
+   */
+  constructor(host, { pageSize = 50, refreshMs = 60_000, ...unknown }) {
+    reportUnknown("conversationList", unknown);
+    positive("refreshMs", refreshMs);
+    this.#host = host;
+    this.#pageSize = positive("pageSize", pageSize, 1_000);
+    this.#observed = new Observed({
+      items: () => [...this.#rows.values()].map(({ item }) => item).sort((a, b) => timeOf(b) - timeOf(a)),
+      status: () => [this.loaded, this.hasMore, this.error?.code],
+      notify: host.notify,
+    });
+    this.#reads = new Reads({ catchUp: () => this.#catchUp(), ended: () => this.#observed.changed() });
+    const reread = this.#reread.bind(this);
+    this.#unfollow = host.feed.add({
+      follows: () => true,
+      message: (message) => this.#addMessage(message),
+      read: (mark) => this.#addReadMark(mark),
+      changed: reread,
+      retracted: reread,
+      muteChanged: reread,
+      missed: () => void this.refresh(),
+      close: () => this.close(),
+    });
+    this.#refreshTimer = setInterval(() => this.refresh(), refreshMs);
+  }
+
+  /** The loaded conversations, most recently active first. The array is replaced only when an item or another property changes. */
+  get items() {
+    return this.#observed.items;
+  }
+
+  get loaded() {
+    return this.#loadedTo !== Infinity;
+  }
+
+  get hasMore() {
+    return this.#cursor !== undefined;
+  }
+
+  /** Why the last read failed. The methods that read set it instead of rejecting. */
+  get error() {
+    return this.#reads.error;
+  }
+
+  /**
+   * Calls the listener with the current items, and again after changes of the items or the other properties. Returns its undo.
+   * @type {(listener: (items: readonly ConversationItem[]) => unknown) => () => void}
+   */
+  subscribe = (listener) => this.#observed.subscribe(listener);
+
+  async loadMore() {
+    if (!this.hasMore) return;
+    await this.#reads.page("more", async () => {
+      if (!this.hasMore) return;
+      const { conversations, cursor } = await this.#host.http.conversations({ after: this.#cursor, limit: this.#pageSize });
+      const page = conversations.map(rowOf);
+      for (const row of page) if (!this.#rows.has(row.item.key)) this.#rows.set(row.item.key, row);
+      this.#continueAfter(page, cursor);
+      for (const { item } of page) if (this.#overtaken.has(item.key)) this.#reread(item.key);
+    });
+  }
+
+  /** Reads all loaded conversations again. */
+  refresh() {
+    this.#readBackTo = Math.min(this.#readBackTo, this.#loadedTo);
+    return this.#reads.catchUp();
+  }
+
+  close() {
+    this.#unfollow();
+    this.#observed.close();
+    this.#reads.close();
+    clearInterval(this.#refreshTimer);
+  }
+
+  /**
+   * @param {Row[]} page
+   * @param {string | undefined} cursor
+   */
+  #continueAfter(page, cursor) {
+    this.#cursor = cursor;
+    this.#loadedTo = cursor ? timeOf(page.at(-1)?.item) : 0;
+  }
+
+  /** @param {StoredMessage} json */
+  #addMessage(json) {
+    const lastMessage = previewOf(json);
+    const { sequence, sender, sentAt, retracted, id } = lastMessage;
+    const conversation = id.slice(0, id.lastIndexOf("/"));
+    const row = this.#rows.get(conversation);
+    const last = row?.item.lastMessage?.sequence;
+    if (last !== undefined && sequence <= last) return;
+    if (!row || last !== sequence - 1 || retracted ) {
+      this.#reread(conversation);
+      return;
+    }
+    const unread = row.item.unread + (sender === this.#host.self || sequence <= row.readUpTo ? 0 : 1);
+    this.#update({ ...row, item: { ...row.item, lastMessage, activeAt: sentAt, unread } });
+  }
+
+  /** @param {import("./live/feed.js").ReadMark} mark */
+  #addReadMark({ conversation, sequence, state }) {
+    const row = this.#rows.get(conversation);
+    if (row && sequence <= row.readUpTo) return;
+    const last = row?.item.lastMessage?.sequence ?? 0;
+    if (row && sequence >= last) {
+      this.#update({ item: { ...row.item, unread: 0, unreadIsMinimum: false }, readUpTo: state === "exact" ? sequence : row.readUpTo });
+    }
+    if (state === "committed" || (state === "exact" && sequence !== last)) this.#reread(conversation);
+  }
+
+  /** @param {Row} row */
+  #update(row) {
+    this.#rows.set(row.item.key, row);
+    this.#overtaken.add(row.item.key);
+    this.#observed.changed();
+  }
+
+  /**
+   * A conversation only moves towards the front, and one that is not loaded matters only if it has moved there.
+   * @param {string} conversation
+   */
+  #reread(conversation) {
+    const row = this.#rows.get(conversation);
+    if (row) this.#readBackTo = Math.min(this.#readBackTo, timeOf(row.item));
+    else this.#overtaken.add(conversation);
+    this.#reads.catchUpSoon();
+  }
+
+  async #catchUp() {
+    const backTo = this.#readBackTo;
+    this.#readBackTo = Infinity;
+    this.#overtaken.clear();
+    try {
+      const { rows, cursor } = await this.#readBack(backTo);
+      this.#readBackTo = Math.min(this.#readBackTo, rows[0] ? timeOf(rows[0].item) : 0);
+      this.#merge(rows, cursor);
+    } catch (error) {
+      this.#readBackTo = Math.min(this.#readBackTo, backTo);
+      throw error;
+    }
+  }
+
+  /** @param {number} backTo */
+  async #readBack(backTo) {
+    const expected = [...this.#rows.values()].filter(({ item }) => timeOf(item) >= backTo).length;
+    let limit = this.loaded ? Math.min(expected + SLACK, 1_000) : this.#pageSize;
+    /** @type {Row[]} */
+    const rows = [];
+    for (let after; ; limit = this.#pageSize) {
+      const { conversations, cursor } = await this.#host.http.conversations({ after, limit });
+      rows.push(...conversations.map(rowOf));
+      const last = rows.at(-1);
+      if (!cursor || !this.loaded || (last && timeOf(last.item) < backTo)) return { rows, cursor };
+      after = cursor;
+    }
+  }
+
+  /**
+   * @param {Row[]} read the front of the routers' list
+   * @param {string | undefined} cursor where it continues
+   */
+  #merge(read, cursor) {
+    const known = this.#rows;
+    const end = cursor ? timeOf(read.at(-1)?.item) : -Infinity;
+    if (!this.loaded) this.#continueAfter(read, cursor);
+    // A read must not load more conversations than the application asked for.
+    const kept = read.filter(({ item }) => known.has(item.key) || timeOf(item) >= this.#loadedTo);
+    this.#rows = new Map(kept.map((row) => [row.item.key, row]));
+    for (const [id, row] of known) {
+      const isOvertaken = this.#overtaken.has(id);
+      if (isOvertaken || (!this.#rows.has(id) && timeOf(row.item) <= end)) this.#rows.set(id, row);
+    }
+    for (const id of this.#overtaken) if (this.#rows.has(id)) this.#reread(id);
+  }
+}
+
+/** @param {ConversationItem | undefined} item */
+function timeOf(item) {
+  return item?.activeAt?.getTime() ?? 0;
+}
+
+/**
+ * @param {Conversation} json
+ * @returns {Row}
+ */
+function rowOf(json) {
+  const item = {
+    key: json.conversation,
+    name: json.name,
+    group: json.group,
+    displayName: json.display_name || undefined,
+    activeAt: json.active_at ? new Date(json.active_at) : undefined,
+    lastMessage: json.last_message ? previewOf(json.last_message) : undefined,
+    unread: json.unread,
+    unreadIsMinimum: json.unread_is_minimum,
+    muted: json.muted ?? false,
+    mutedUntil: json.muted_until ? new Date(json.muted_until) : undefined,
+  };
+  return { item, readUpTo: json.read_up_to };
+}
+
+/**
+ * @param {StoredMessage} json
+ * @returns {MessagePreview}
+ */
+function previewOf(json) {
+  const { id, sequence, sender, sentAt, contentType, text, body } = fromJson(json);
+  const start = [...text.slice(0, 2 * PREVIEW_CHARACTERS_MAX)].slice(0, PREVIEW_CHARACTERS_MAX).join("");
+  return { id, sequence, sender, sentAt, contentType, text: start, bytes: body.length, retracted: json.retracted ?? false };
+}

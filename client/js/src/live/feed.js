@@ -1,0 +1,93 @@
+import { number, toJson } from "../messages.js";
+
+/**
+ * A read mark of this peer. The routers have stored an `exact` one as it is. They may have lowered a `committed` one to the last
+ * confirmed message, and have yet to get a `requested` one.
+ * @typedef {{conversation: string, sequence: number, state: "requested" | "committed" | "exact"}} ReadMark
+ */
+
+/**
+ * @typedef {object} Follower
+ * @property {(conversation: string) => boolean} follows
+ * @property {(message: import("../results.js").StoredMessage) => void} message
+ * @property {(conversation: string) => void} changed its messages or its group may have changed
+ * @property {(conversation: string) => void} retracted
+ * @property {(conversation: string) => void} [sentElsewhere] another client of this peer sent the messages that were just passed on
+ * @property {(firstSequence: number) => void} [receipt]
+ * @property {(mark: ReadMark) => void} [read]
+ * @property {(conversation: string) => void} [muteChanged]
+ * @property {(peer: string, stopped: boolean) => void} [typing]
+ * @property {() => void} [reconnected]
+ * @property {() => void} missed any event may have been lost
+ * @property {() => void} close
+ */
+
+/** Passes a session's events to its open timelines and conversation lists as they arrive, whatever the subscription's handler is doing. */
+export class Feed {
+  /** @type {Set<Follower>} */
+  #followers = new Set();
+
+  /** @param {Follower} follower */
+  add(follower) {
+    this.#followers.add(follower);
+    return () => void this.#followers.delete(follower);
+  }
+
+  /** @param {import("../wire.js").Frame} frame */
+  receive({ deliveries, signal }) {
+    if (this.#followers.size === 0) return;
+    if (signal) this.#signal(signal);
+    for (const { messages, receipt, notice, gap } of deliveries?.deliveries ?? []) {
+      if (messages) this.#messages(messages);
+      if (gap) this.#followers.forEach((follower) => follower.missed());
+      if (receipt) this.#to(receipt, (follower) => follower.receipt?.(number(receipt.from_sequence)));
+      if (notice) this.#to(notice, (follower) => follower[notice.retraction ? "retracted" : "changed"](notice.conversation));
+    }
+  }
+
+  /**
+   * A session gets no signal for its own sends.
+   * @param {string} conversation
+   */
+  sent(conversation) {
+    this.#to({ conversation }, (follower) => follower.changed(conversation));
+  }
+
+  /** @param {ReadMark} mark */
+  read(mark) {
+    this.#to(mark, (follower) => follower.read?.(mark));
+  }
+
+  reconnected() {
+    this.#followers.forEach((follower) => follower.reconnected?.());
+  }
+
+  close() {
+    this.#followers.forEach((follower) => follower.close());
+  }
+
+  /** @param {import("../wire.js").Signal} signal */
+  #signal({ watching, sent, read, typing, changed, group_changed: group, mute_changed: mute }) {
+    const change = changed ?? group;
+    if (watching) this.#followers.forEach((follower) => follower.missed());
+    if (sent) this.#messages(sent);
+    if (sent) this.#to(sent, (follower) => follower.sentElsewhere?.(sent.conversation));
+    if (read) this.read({ conversation: read.conversation, sequence: number(read.up_to_sequence), state: "exact" });
+    if (typing) this.#to(typing, (follower) => follower.typing?.(typing.peer, typing.stopped ?? false));
+    if (change) this.#to(change, (follower) => follower.changed(change.conversation));
+    if (mute) this.#to(mute, (follower) => follower.muteChanged?.(mute.conversation));
+  }
+
+  /** @param {import("../wire.js").Messages} run */
+  #messages(run) {
+    this.#to(run, (follower) => run.bodies.forEach((_, index) => follower.message(toJson(run, index))));
+  }
+
+  /**
+   * @param {{conversation: string}} event
+   * @param {(follower: Follower) => void} pass
+   */
+  #to({ conversation }, pass) {
+    for (const follower of [...this.#followers]) if (follower.follows(conversation)) pass(follower);
+  }
+}

@@ -1,0 +1,47 @@
+const REPEAT_MS = 3_000;
+const SHOWN_MS = 6_000;
+
+/** Who is typing in one conversation, and the pace of this peer's own signals. */
+export class Typing {
+  #host;
+  /** @type {Map<string, ReturnType<typeof setTimeout>>} */
+  #expiries = new Map();
+  #signalledAt = -Infinity;
+
+  /** @param {{signal: () => Promise<void>, changed: () => void}} host */
+  constructor(host) {
+    this.#host = host;
+  }
+
+  get peers() {
+    return [...this.#expiries.keys()];
+  }
+
+  signal() {
+    if (performance.now() - this.#signalledAt < REPEAT_MS) return;
+    this.#signalledAt = performance.now();
+    // A lost signal needs no report.
+    this.#host.signal().catch(() => {});
+  }
+
+  /** A message ends the signal at its recipients, so the next keystroke needs a new one. */
+  sent() {
+    this.#signalledAt = -Infinity;
+  }
+
+  /**
+   * @param {string} peer
+   * @param {boolean} stopped
+   */
+  receive(peer, stopped) {
+    const wasTyping = this.#expiries.has(peer);
+    clearTimeout(this.#expiries.get(peer));
+    if (stopped) this.#expiries.delete(peer);
+    else this.#expiries.set(peer, setTimeout(() => this.receive(peer, true), SHOWN_MS));
+    if (wasTyping === stopped) this.#host.changed();
+  }
+
+  close() {
+    this.#expiries.forEach(clearTimeout);
+  }
+}
