@@ -102,6 +102,14 @@ test("typing is paced, and a message ends it", async (t) => {
   assert.deepEqual([timeline.typists, calls.filter(({ method }) => method === "POST").length], [[], 1]);
 });
 
+test("a stop ends the typing signal once, and the next keystroke starts another", async (t) => {
+  const { timeline, calls } = await open(t);
+  for (const stopped of [true, false, false, true, true, false]) timeline.signalTyping({ stopped });
+  await sleep(10);
+
+  assert.deepEqual(calls.filter(({ method }) => method !== "GET").map(({ url, body }) => /true/.test(url.search + body)), [false, true, false]);
+});
+
 test("the next message and a read mark update the conversation list without a read", async (t) => {
   const { cluster, client, refresh, calls } = await connected(t);
   const list = client.conversationList();

@@ -91,7 +91,7 @@ export class Timeline {
     };
     this.#sends = new PendingSends({ self: host.self, to: this.name, writer, accepted, changed }, state?.pending ?? []);
     this.#changes = new PendingChanges({ apply: (change) => writer.change(change), applied: readSoon, changed }, state?.changes ?? []);
-    this.#typing = new Typing({ signal: () => host.http.typing(this.name), changed });
+    this.#typing = new Typing({ signal: (stopped) => host.http.typing(this.name, { stopped }), changed });
     this.#unfollow = this.#follow(Boolean(typing));
     this.#refreshTimer = setInterval(() => this.refresh(), refreshMs);
     this.#sends.resume();
@@ -210,9 +210,12 @@ export class Timeline {
     if (message && !this.#closed) this.#host.readMarks.see(message.conversation, message.sequence);
   }
 
-  /** Tells the other participants that this peer is typing. Call it for each keystroke; it sends one signal in 3 seconds. */
-  signalTyping() {
-    if (!this.#closed) this.#typing.signal();
+  /**
+   * Tells the other participants that this peer is typing. Call it for each keystroke; it sends one signal in 3 seconds.
+   * @param {{stopped?: boolean}} [options] `stopped` ends the signal, for example because the input is now empty
+   */
+  signalTyping({ stopped = false } = {}) {
+    if (!this.#closed) this.#typing.signal(stopped);
   }
 
   async loadOlder() {

@@ -8,7 +8,7 @@ export class Typing {
   #expiries = new Map();
   #signalledAt = -Infinity;
 
-  /** @param {{signal: () => Promise<void>, changed: () => void}} host */
+  /** @param {{signal: (stopped: boolean) => Promise<void>, changed: () => void}} host */
   constructor(host) {
     this.#host = host;
   }
@@ -17,11 +17,12 @@ export class Typing {
     return [...this.#expiries.keys()];
   }
 
-  signal() {
-    if (performance.now() - this.#signalledAt < REPEAT_MS) return;
-    this.#signalledAt = performance.now();
+  /** @param {boolean} stopped */
+  signal(stopped) {
+    if (stopped ? this.#signalledAt === -Infinity : performance.now() - this.#signalledAt < REPEAT_MS) return;
+    this.#signalledAt = stopped ? -Infinity : performance.now();
     // A lost signal needs no report.
-    this.#host.signal().catch(() => {});
+    this.#host.signal(stopped).catch(() => {});
   }
 
   /** A message ends the signal at its recipients, so the next keystroke needs a new one. */
