@@ -7,9 +7,10 @@ import { reportUnknown } from "./unknown-options.js";
 /** @import { Conversation, StoredMessage } from "./results.js" */
 
 /**
- * The start of a conversation's last message. `text` has at most 200 characters, and `bytes` is the size of the whole body.
+ * The start of a conversation's last message. `text` has at most 200 characters, and `bytes` is the size of the whole body. A `binary`
+ * body is not text in its charset.
  * @typedef {{id: string, sequence: number, sender: string, sentAt: Date, contentType: string, text: string, bytes: number,
- *     retracted: boolean}} MessagePreview
+ *     binary: boolean, retracted: boolean}} MessagePreview
  */
 
 /**
@@ -157,7 +158,7 @@ export class ConversationList {
     const row = this.#rows.get(conversation);
     const last = row?.item.lastMessage?.sequence;
     if (last !== undefined && sequence <= last) return;
-    if (!row || last !== sequence - 1 || retracted ) {
+    if (!row || last !== sequence - 1 || retracted) {
       this.#reread(conversation);
       return;
     }
@@ -274,5 +275,17 @@ function rowOf(json) {
 function previewOf(json) {
   const { id, sequence, sender, sentAt, contentType, text, body } = fromJson(json);
   const start = [...text.slice(0, 2 * PREVIEW_CHARACTERS_MAX)].slice(0, PREVIEW_CHARACTERS_MAX).join("");
-  return { id, sequence, sender, sentAt, contentType, text: start, bytes: body.length, retracted: json.retracted ?? false };
+  // A replacement character marks malformed bytes, unless the sender wrote it in UTF-8.
+  const binary = text.includes("\uFFFD") && !isUtf8(body);
+  return { id, sequence, sender, sentAt, contentType, text: start, bytes: body.length, binary, retracted: json.retracted ?? false };
+}
+
+/** @param {Uint8Array} body */
+function isUtf8(body) {
+  try {
+    new TextDecoder("utf-8", { fatal: true }).decode(body);
+    return true;
+  } catch {
+    return false;
+  }
 }

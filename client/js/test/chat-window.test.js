@@ -147,3 +147,16 @@ test("a refresh drops the conversations that ended, and loads no further page", 
   await loading;
   assert.deepEqual([call.url.searchParams.get("after"), counts(list), list.hasMore], ["after bob", ["bob 8", "cleo 7"], false]);
 });
+
+test("a preview tells a binary body from text with a replacement character", async (t) => {
+  const { client, refresh } = await connected(t);
+  const list = client.conversationList();
+  const bodies = [Buffer.from([0x61, 0xff]), Buffer.concat([Buffer.alloc(500, "a"), Buffer.from([0xff])]), Buffer.from("a\uFFFD")];
+  const rows = bodies.map((body, index) => {
+    const row = listed(`peer${index}`, 9 - index);
+    return { ...row, last_message: { ...row.last_message, text: undefined, body_base64: body.toString("base64") } };
+  });
+  await refresh(list, [listing(rows)]);
+
+  assert.deepEqual(list.items.map(({ lastMessage }) => lastMessage.binary), [true, true, false]);
+});
