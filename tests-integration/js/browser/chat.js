@@ -178,3 +178,36 @@ test("a reloaded page keeps trying to resume its session while routers are overl
 
   await button(page, "Account of patient").waitFor();
 });
+
+test("the list describes bodies that are not text", async (t) => {
+  const page = await register(t, "collector");
+  const camera = await program(t, "camera");
+  for (const [body, contentType, preview] of [
+    [Uint8Array.of(0x89, 0x50, 0xff), "image/png", /^3 B of image\/png$/],
+    ["opaque", "application/peerlink-e2ee", /^End-to-end encrypted message$/],
+    ["a \uFFFD in text", "text/plain", /^a \uFFFD in text$/],
+  ]) {
+    await camera.send("collector", body, { contentType });
+    await conversation(page, "camera").getByText(preview).waitFor();
+    await page.reload();
+    await conversation(page, "camera").getByText(preview).waitFor();
+  }
+});
+
+test("a refused reaction is undone, and can be repeated", async (t) => {
+  const page = await register(t, "fan", { expected: /status of 400/ });
+  const star = await program(t, "star");
+  const { id } = await star.send("fan", "new album");
+  await conversation(page, "star").click();
+  const problem = { code: "BAD_REQUEST", detail: "not this time", retryable: false };
+  await page.route("**/reactions/*", (route) => route.fulfill({ status: 400, contentType: "application/problem+json", json: problem }), { times: 1 });
+
+  await click(message(page, "new album"), "React");
+  await click(dialog(page), "👍");
+  await message(page, "new album").getByText("Not this time").waitFor();
+  assert.equal(await page.locator(".reaction").count(), 0);
+  await click(message(page, "new album"), "Try again");
+
+  await eventually(() => page.locator(".reaction").allTextContents(), ["👍 1"]);
+  await eventually(async () => (await star.http.history("fan")).messages.find((each) => each.id === id).reactions?.length, 1);
+});

@@ -1,8 +1,7 @@
 import { HttpApi, PeerLinkError } from "peerlink";
-import { isTemporary } from "../lib/refresher.js";
 import { Saved } from "../lib/saved.js";
 import { Store } from "../lib/store.js";
-import { ChatSession } from "./session.js";
+import { ChatSession, isTemporary } from "./session.js";
 
 /** @typedef {{name: string, token: string}} Account */
 

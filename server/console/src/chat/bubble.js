@@ -25,19 +25,20 @@ const WORDS = {
 };
 
 /**
- * @param {{session: import("./session.js").ChatSession, message: TimelineMessage, first: boolean, kind: string, quoted?: TimelineMessage,
- *     names?: Names, readOnly: boolean, onAction: (action: import("./message-dialog.js").Action) => void}} props `first` starts a sender's block
+ * @param {{session: import("./session.js").ChatSession, timeline: Timeline, message: TimelineMessage, first: boolean, kind: string,
+ *     quoted?: TimelineMessage, names?: Names, readOnly: boolean, onAction: (action: import("./message-dialog.js").Action) => void}} props
+ *     `first` starts a sender's block
  */
-export function Bubble({ session: { http, name: self }, message, first, kind, quoted, names, readOnly, onAction }) {
+export function Bubble({ session: { http, name: self }, timeline, message, first, kind, quoted, names, readOnly, onAction }) {
   return useMemo(() => {
-    const { id, sender, sentAt, editedAt, inReplyTo, retracted, reactions, states } = message;
+    const { id, sender, sentAt, editedAt, inReplyTo, retracted, reactions, states, changing, error } = message;
     const { text, note, code, headers } = fromContent(message);
     const own = sender === self;
     const explained = states && (kind !== "peer" || retracted || states.FAILED || states.EXPIRED || states.CANCELLED);
     const action = (/** @type {string} */ icon, /** @type {string} */ verb) =>
       !retracted && html`<${IconButton} icon=${icon} label=${verb} onClick=${() => onAction({ verb, message })} />`;
     const reaction = (/** @type {Reaction} */ { key, count, mine }) => html`
-      <button key=${key} class="reaction" aria-pressed=${mine} onClick=${() => (mine ? http.unreact(id, key) : http.react(id, key)).catch(toastError)}>
+      <button key=${key} class="reaction" aria-pressed=${mine} onClick=${() => timeline[mine ? "unreact" : "react"](id, key).catch(toastError)}>
         <bdi>${key}</bdi> ${count}
       </button>
     `;
@@ -55,7 +56,7 @@ export function Bubble({ session: { http, name: self }, message, first, kind, qu
           </div>
           <span class="meta">
             ${editedAt && html`<span title=${dateTime(editedAt)}>edited</span>`}
-            <time title=${dateTime(sentAt)}>${clock(sentAt)}</time>${own && ticks(states)}
+            <time title=${dateTime(sentAt)}>${clock(sentAt)}</time>${changing ? mark("sending", "clock", "Sending the change") : own && ticks(states)}
           </span>
         </div>
         <div class="actions">
@@ -66,6 +67,7 @@ export function Bubble({ session: { http, name: self }, message, first, kind, qu
           <a class="icon-button" href=${`#/trace/${id}`} title="Trace" aria-label="Trace"><${Icon} name="trace" /></a>
         </div>
         ${reactions.length > 0 && html`<div class="reactions">${reactions.map(reaction)}</div>`}
+        ${error && failure(timeline, message, "Try again")}
         ${explained && html`<${Recipients} http=${http} message=${message} names=${names} />`}
       </li>
     `;
@@ -82,7 +84,8 @@ export function quotation(message, names) {
 }
 
 /** @param {{unsent: PendingMessage, timeline: Timeline}} props */
-export function UnsentBubble({ unsent: { key, text, error }, timeline }) {
+export function UnsentBubble({ unsent, timeline }) {
+  const { text, error } = unsent;
   const uncertain = error?.code === "OUTCOME_UNKNOWN";
   return html`
     <li class="message own">
@@ -90,16 +93,23 @@ export function UnsentBubble({ unsent: { key, text, error }, timeline }) {
         <p class="text" dir="auto">${text}</p>
         <span class="meta">${error ? mark("failed", "alert", uncertain ? "Outcome unknown" : "Not sent") : mark("sending", "clock", "Sending")}</span>
       </div>
-      ${error
-        ? html`
-            <p class="receipts bad" role="alert">
-              ${describe(error)}
-              <button class="button small" onClick=${() => timeline.retry(key)}>Send again</button>
-              <button class="button small" onClick=${() => timeline.discard(key)}>Discard</button>
-            </p>
-          `
-        : null}
+      ${error && failure(timeline, unsent, "Send again")}
     </li>
+  `;
+}
+
+/**
+ * @param {Timeline} timeline
+ * @param {PendingMessage | TimelineMessage} item whose send or change failed
+ * @param {string} retryLabel
+ */
+function failure(timeline, { key, error }, retryLabel) {
+  return html`
+    <p class="receipts bad" role="alert">
+      ${describe(error)}
+      <button class="button small" onClick=${() => timeline.retry(key)}>${retryLabel}</button>
+      <button class="button small" onClick=${() => timeline.discard(key)}>Discard</button>
+    </p>
   `;
 }
 

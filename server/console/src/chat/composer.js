@@ -5,8 +5,6 @@ import { toastError } from "../ui/toasts.js";
 import { quotation } from "./bubble.js";
 import { ScheduleDialog } from "./schedule-dialog.js";
 
-const TYPING_REPEAT_MS = 3_000;
-
 /**
  * @param {{session: import("./session.js").ChatSession, timeline: import("peerlink").Timeline, isQueue: boolean,
  *     replyTo?: import("peerlink").TimelineMessage, endReply: () => void}} props
@@ -14,7 +12,6 @@ const TYPING_REPEAT_MS = 3_000;
 export function Composer({ session, timeline, isQueue, replyTo, endReply }) {
   const { name } = timeline;
   const input = useRef(/** @type {HTMLTextAreaElement | null} */ (null));
-  const signalledAt = useRef(-Infinity);
   const [, setEdits] = useState(0);
   const [scheduling, setScheduling] = useState(false);
   const text = session.drafts.get(name) ?? "";
@@ -29,15 +26,10 @@ export function Composer({ session, timeline, isQueue, replyTo, endReply }) {
     setEdits((count) => count + 1);
   };
   const onInput = (/** @type {Event} */ event) => {
-    const stopped = valueOf(event) === "";
     setText(valueOf(event));
-    if (isQueue || !session.connected || (!stopped && performance.now() - signalledAt.current < TYPING_REPEAT_MS)) return;
-    signalledAt.current = stopped ? -Infinity : performance.now();
-    // A lost signal needs no report.
-    session.http.typing(name, { stopped }).catch(() => {});
+    if (!isQueue && session.connected) timeline.signalTyping({ stopped: valueOf(event) === "" });
   };
   const clear = () => {
-    signalledAt.current = -Infinity;
     setText("");
     endReply();
   };

@@ -4,7 +4,8 @@ import { useStore } from "../lib/hooks.js";
 import { Avatar, named } from "../ui/avatar.js";
 import { Icon } from "../ui/icon.js";
 import { Empty, Failure, Loading } from "../ui/states.js";
-import { isMuted } from "./conversations.js";
+import { preview } from "./message.js";
+import { isMuted } from "./mute-button.js";
 
 /** @import { ChatSession } from "./session.js" */
 
@@ -33,8 +34,8 @@ export function ConversationList({ session, open }) {
   const first = Math.max(0, top - OVERSCAN);
   const end = top + screenRows + OVERSCAN;
   useEffect(() => {
-    if (end + 2 * OVERSCAN >= items.length) void conversations.loadMore();
-  }, [end, items.length, loaded]);
+    if (!error && end + 2 * OVERSCAN >= items.length) void conversations.loadMore();
+  }, [end, items.length, loaded, error]);
 
   const onScroll = () => setTop(Math.floor((scroller.current?.scrollTop ?? 0) / ROW_HEIGHT));
   const extent = { paddingTop: `${first * ROW_HEIGHT}px`, height: `${items.length * ROW_HEIGHT}px` };
@@ -52,13 +53,13 @@ export function ConversationList({ session, open }) {
 
 /**
  * @param {ChatSession} session
- * @param {import("./conversations.js").Conversation} conversation
+ * @param {import("peerlink").ConversationItem} conversation
  * @param {boolean} selected
  */
 function row({ activity, name: self }, conversation, selected) {
-  const { name, displayName, group, activeAt, lastSender, lastRetracted, preview, unread, unreadIsMinimum } = conversation;
+  const { name, displayName, group, activeAt, lastMessage: last, unread, unreadIsMinimum } = conversation;
   const [typist] = activity.typingIn(name);
-  const author = lastSender === self ? "You: " : group && lastSender ? `${lastSender}: ` : "";
+  const author = last?.sender === self ? "You: " : group && last ? `${last.sender}: ` : "";
   // A group may have messages that this member cannot see.
   const none = group ? "No messages to show" : "No messages yet";
   const count = unread > 999 ? "999+" : `${unread}${unreadIsMinimum ? "+" : ""}`;
@@ -67,10 +68,10 @@ function row({ activity, name: self }, conversation, selected) {
       <a class=${unread > 0 ? "conversation unread" : "conversation"} href=${`#/chat/${name}`} aria-current=${selected ? "true" : undefined}>
         <${Avatar} name=${name} label=${displayName} group=${group} online=${!group && activity.isOnline(name)} />
         <b>${named(name, displayName)}</b>
-        <time>${isMuted(conversation) && html`<span role="img" aria-label="Muted"><${Icon} name="muted" /></span>`}${activeAt > 0 && clockOrDate(activeAt)}</time>
+        <time>${isMuted(conversation) && html`<span role="img" aria-label="Muted"><${Icon} name="muted" /></span>`}${activeAt && clockOrDate(activeAt)}</time>
         ${typist
           ? html`<span class="preview typing">${group ? `${typist} is typing…` : "typing…"}</span>`
-          : html`<span class="preview">${author}<bdi class=${lastRetracted ? "omitted" : undefined}>${preview || none}</bdi></span>`}
+          : html`<span class="preview">${author}<bdi class=${last?.retracted ? "omitted" : undefined}>${last ? preview(last) : none}</bdi></span>`}
         ${unread > 0 && html`<span class="badge" aria-label=${`${count} unread`}>${count}</span>`}
       </a>
     </li>

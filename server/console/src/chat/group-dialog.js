@@ -42,7 +42,7 @@ export function GroupDialog({ session, group, kind, info, onClose }) {
   });
   const exit = async (/** @type {string} */ method, /** @type {string} */ path) => {
     await http.request(method, `/v1/${kind}s/${group}${path}`);
-    session.conversations.reread(group);
+    session.conversations.refresh();
     go("chat");
   };
 

@@ -3,6 +3,7 @@ import { useAction } from "../lib/hooks.js";
 import { ConfirmDialog, Dialog } from "../ui/dialog.js";
 import { fieldsOf } from "../ui/forms.js";
 import { ErrorNote } from "../ui/states.js";
+import { toastError } from "../ui/toasts.js";
 
 /** @typedef {{verb: string, message: import("peerlink").TimelineMessage}} Action */
 
@@ -10,18 +11,18 @@ const WARNING = "The routers remove its text for everyone and stop delivering it
 const REACTIONS = ["👍", "❤️", "😂", "🎉", "😮", "😢"];
 
 /**
- * Retracts a message, edits it or reacts to it.
+ * Retracts a message, edits it or reacts to it. An edit bypasses the timeline, so that the text stays in the dialog after a refusal.
  * @param {{http: import("peerlink").HttpApi, timeline: import("peerlink").Timeline, action: Action, onClose: () => void}} props
  */
 export function MessageDialog({ http, timeline, action: { verb, message }, onClose }) {
   const { id, text, contentType } = message;
   const change = useAction(async (/** @type {string} */ value) => {
-    await (verb === "Edit" ? http.edit(id, value, { contentType }) : http.react(id, value));
-    void timeline.refresh();
+    if (verb === "Edit") await http.edit(id, value, { contentType }).then(() => void timeline.refresh());
+    else timeline.react(id, value).catch(toastError);
     onClose();
   });
   if (verb === "Retract") {
-    const retract = () => http.retract(id).then(() => timeline.refresh());
+    const retract = () => void timeline.retract(id).catch(toastError);
     return html`<${ConfirmDialog} title="Retract this message?" warning=${WARNING} action=${retract} onClose=${onClose}>Retract<//>`;
   }
   return html`

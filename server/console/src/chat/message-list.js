@@ -1,4 +1,4 @@
-import { html, useEffect, useLayoutEffect, useMemo, useRef, useState } from "htm/preact";
+import { html, useLayoutEffect, useMemo, useRef, useState } from "htm/preact";
 import { day, sameDay } from "../lib/format.js";
 import { Icon } from "../ui/icon.js";
 import { Empty, ErrorNote } from "../ui/states.js";
@@ -38,15 +38,13 @@ export function MessageList({ session, timeline, kind, info, names, onAction }) 
     resizing.observe(/** @type {HTMLElement} */ (scroller.current));
     return () => resizing.disconnect();
   }, []);
-  useEffect(() => {
-    const report = () => session.setReading(timeline.name, atEnd && !document.hidden);
-    report();
-    document.addEventListener("visibilitychange", report);
-    return () => {
-      document.removeEventListener("visibilitychange", report);
-      session.setReading(timeline.name, false);
-    };
-  }, [atEnd]);
+  // Before the paint, so that the list shows no unread count for a message that is on the screen.
+  useLayoutEffect(() => {
+    const markRead = () => kind !== "queue" && anchor.atEnd && !document.hidden && timeline.markRead();
+    markRead();
+    document.addEventListener("visibilitychange", markRead);
+    return () => document.removeEventListener("visibilitychange", markRead);
+  }, [timeline.items, atEnd, kind]);
 
   const messages = timeline.items.filter((item) => !item.pending);
   const unsent = timeline.items.filter((item) => item.pending);
@@ -65,8 +63,8 @@ export function MessageList({ session, timeline, kind, info, names, onAction }) 
     const newDay = !previous || !sameDay(previous.sentAt, message.sentAt);
     const first = newDay || previous.sender !== message.sender || message.sentAt.getTime() - previous.sentAt.getTime() > BLOCK_MS;
     const bubble = html`
-      <${Bubble} key=${message.id} session=${session} message=${message} first=${first} kind=${kind} quoted=${byId.get(message.inReplyTo ?? "")}
-        names=${names} readOnly=${readOnly} onAction=${onAction} />
+      <${Bubble} key=${message.id} session=${session} timeline=${timeline} message=${message} first=${first} kind=${kind}
+        quoted=${byId.get(message.inReplyTo ?? "")} names=${names} readOnly=${readOnly} onAction=${onAction} />
     `;
     return newDay ? [html`<li class="day" key=${`day ${message.id}`}>${day(message.sentAt)}</li>`, bubble] : [bubble];
   });

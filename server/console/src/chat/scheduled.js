@@ -25,7 +25,7 @@ export function Scheduled({ session, name }) {
     return state === "FAILED" ? `The scheduled message had already failed: ${reason}.` : "The scheduled message is cancelled.";
   };
   const row = (/** @type {Schedule} */ schedule) => {
-    const text = excerpt(fromJson({ ...schedule, id: "" }));
+    const text = excerpt(fromJson(schedule));
     return html`
       <li key=${schedule.schedule}>
         <${Icon} name="clock" />

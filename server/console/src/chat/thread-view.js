@@ -28,7 +28,8 @@ export function ThreadView({ session, name }) {
   useEffect(() => open.close, [open]);
   const timeline = useStore(open.timeline);
   const { http, groupChanges } = useStore(session);
-  const listed = useStore(session.conversations).get(name);
+  useStore(session.conversations);
+  const listed = session.listed(name);
   const messages = timeline.items.filter((item) => !item.pending);
   const isGroup = listed?.group ?? (messages[0] && !messages[0].id.includes("~"));
   const group = usePoll(async () => (timeline.loaded ? describe(http, name, isGroup) : undefined), [timeline.loaded, isGroup, groupChanges], POLL_MS);

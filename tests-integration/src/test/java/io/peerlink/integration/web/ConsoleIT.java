@@ -61,11 +61,6 @@ final class ConsoleIT {
     }
 
     @Test
-    void theConversationListMergesLateResponses() throws Exception {
-        NodeTests.run("console/conversations.js", directory, Map.of());
-    }
-
-    @Test
     @Tag("extended")
     void operatorsManageTheCluster() throws Exception {
         run("operator.js", CLUSTER.leader());
