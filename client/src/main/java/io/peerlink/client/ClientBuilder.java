@@ -127,6 +127,10 @@ public final class ClientBuilder {
      * its JWT, the client keeps trying, with a backoff of up to 5 seconds. The third consecutive rejection is reported to the {@link
      * ErrorListener}, and {@link PeerLinkClient#connect} fails with it after its timeout.
      *
+     * <p>A suspension of the user is final for the client, as it is with every other credential. The client becomes {@link
+     * ConnectionState#REFUSED}, fails its calls with SUSPENDED, and stops calling the supplier. A send that was in flight can fail with
+     * OUTCOME_UNKNOWN. Build a new client once the user is restored. It receives the messages that waited.
+     *
      * @param name the peer's name; {@link io.peerlink.client.identity.JwtNames} computes it from the JWT's name claim
      * @param supplier returns a valid JWT; it may block
      */

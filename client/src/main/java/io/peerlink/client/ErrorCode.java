@@ -248,7 +248,7 @@ public enum ErrorCode {
     TOO_MANY_REACTIONS,
     /** The retention is below 1 second or above retention.max. */
     BAD_RETENTION,
-    /** This peer's JWT issuer has suspended it. The same credential works again once the user is restored. */
+    /** This peer's JWT issuer has suspended it. The client is refused. A new one can use the same credential once the user is restored. */
     SUSPENDED;
 
     /** Returns true for the TLS failures {@link #UNTRUSTED_ROUTER} and {@link #TLS_MISMATCH}. */

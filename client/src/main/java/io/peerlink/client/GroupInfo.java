@@ -10,9 +10,10 @@ import java.util.Optional;
  * @param sharedHistory whether members can read messages from before they joined
  * @param announcements whether this is an announcement group
  * @param members the number of members
- * @param role this peer's role; empty if it is not a member
+ * @param role this peer's role; empty if it is not a member. The back end of a managed group is an owner.
  * @param visibleAfter this peer's membership shows the messages after this sequence
  * @param title empty if the group has none
+ * @param managedBy the JWT issuer whose {@link BackEnd} manages the group; empty for an ordinary group
  */
 public record GroupInfo(
         String name,
@@ -22,7 +23,21 @@ public record GroupInfo(
         int members,
         Optional<GroupRole> role,
         long visibleAfter,
-        String title) {
+        String title,
+        Optional<String> managedBy) {
+    /** Describes a group that no issuer manages. */
+    public GroupInfo(
+            String name,
+            boolean isPrivate,
+            boolean sharedHistory,
+            boolean announcements,
+            int members,
+            Optional<GroupRole> role,
+            long visibleAfter,
+            String title) {
+        this(name, isPrivate, sharedHistory, announcements, members, role, visibleAfter, title, Optional.empty());
+    }
+
     /** Describes a group without a title. */
     public GroupInfo(
             String name,
@@ -33,17 +48,5 @@ public record GroupInfo(
             Optional<GroupRole> role,
             long visibleAfter) {
         this(name, isPrivate, sharedHistory, announcements, members, role, visibleAfter, "");
-    }
-
-    static GroupInfo of(io.peerlink.protocol.v1.GroupInfo info) {
-        return new GroupInfo(
-                info.getGroup(),
-                info.getPrivate(),
-                info.getSharedHistory(),
-                info.getAnnouncements(),
-                info.getMembers(),
-                info.getRoleValue() == 0 ? Optional.empty() : Optional.of(GroupRole.of(info.getRole())),
-                info.getVisibleAfter(),
-                info.getTitle());
     }
 }

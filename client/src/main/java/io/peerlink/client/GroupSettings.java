@@ -2,6 +2,7 @@ package io.peerlink.client;
 
 import io.peerlink.protocol.v1.UpdateGroupRequest;
 import java.time.Duration;
+import java.util.Optional;
 
 /** The settings that {@link Groups#create} sets or {@link Groups#update} changes. The others keep their defaults or values. Immutable. */
 public final class GroupSettings {
@@ -46,7 +47,28 @@ public final class GroupSettings {
         return new GroupSettings(request.toBuilder().setRetentionMs(0));
     }
 
-    UpdateGroupRequest of(String group) {
-        return request.toBuilder().setGroup(group).build();
+    /** Returns the value of {@link #withPrivate}, if it was set. */
+    public Optional<Boolean> isPrivate() {
+        return Optional.of(request.getPrivate()).filter(value -> request.hasPrivate());
+    }
+
+    /** Returns the value of {@link #withSharedHistory}, if it was set. */
+    public Optional<Boolean> sharedHistory() {
+        return Optional.of(request.getSharedHistory()).filter(value -> request.hasSharedHistory());
+    }
+
+    /** Returns the value of {@link #withAnnouncements}, if it was set. */
+    public Optional<Boolean> announcements() {
+        return Optional.of(request.getAnnouncements()).filter(value -> request.hasAnnouncements());
+    }
+
+    /** Returns the value of {@link #withTitle}, if it was set. */
+    public Optional<String> title() {
+        return Optional.of(request.getTitle()).filter(value -> request.hasTitle());
+    }
+
+    /** Returns the value of {@link #withRetention}, if it was set. It is zero after {@link #withDefaultRetention}. */
+    public Optional<Duration> retention() {
+        return Optional.of(Duration.ofMillis(request.getRetentionMs())).filter(value -> request.hasRetentionMs());
     }
 }

@@ -1,6 +1,7 @@
 package io.peerlink.client;
 
 import io.peerlink.client.outbox.PendingRequest;
+import io.peerlink.client.session.GroupMapper;
 import io.peerlink.client.session.Queries;
 import io.peerlink.client.session.Rpc;
 import io.peerlink.protocol.v1.CreateGroup;
@@ -29,7 +30,7 @@ public final class Groups {
 
     /** Creates a group with this peer as its owner. Fails like {@link PeerLinkClient#createGroup}. */
     public CompletableFuture<Void> create(String group, GroupSettings settings) {
-        UpdateGroupRequest wanted = settings.of(SessionClient.fold(group));
+        UpdateGroupRequest wanted = GroupMapper.update(SessionClient.fold(group), settings);
         if (wanted.getSerializedSize() > REQUEST_BYTES_MAX) {
             return CompletableFuture.failedFuture(
                     group.length() > SessionClient.NAME_LENGTH_MAX
@@ -86,7 +87,7 @@ public final class Groups {
         return queries.call(
                         Rpc.GET_GROUP,
                         GetGroupRequest.newBuilder().setGroup(group).build())
-                .thenApply(GroupInfo::of);
+                .thenApply(GroupMapper::info);
     }
 
     /** Returns the retention in force, or empty if the routers are too old to report it. Fails like {@link #get}. */
@@ -99,7 +100,8 @@ public final class Groups {
 
     /** Changes settings, and returns the result. Owners and admins only (ROLE_TOO_LOW). */
     public CompletableFuture<GroupInfo> update(String group, GroupSettings settings) {
-        return queries.call(Rpc.UPDATE_GROUP, settings.of(group)).thenApply(GroupInfo::of);
+        return queries.call(Rpc.UPDATE_GROUP, GroupMapper.update(group, settings))
+                .thenApply(GroupMapper::info);
     }
 
     /** Returns one page of the groups that any peer can join. Paging is as in {@link Chat}. */
@@ -111,6 +113,6 @@ public final class Groups {
                                 .setPageSize(Reads.pageSize(limit))
                                 .build())
                 .thenApply(page -> new Page<>(
-                        page.getGroupsList().stream().map(GroupInfo::of).toList(), page.getCursor()));
+                        page.getGroupsList().stream().map(GroupMapper::info).toList(), page.getCursor()));
     }
 }

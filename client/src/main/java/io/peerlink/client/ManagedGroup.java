@@ -1,5 +1,6 @@
 package io.peerlink.client;
 
+import io.peerlink.client.session.GroupMapper;
 import io.peerlink.protocol.v1.ChangeGroup;
 import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
@@ -7,6 +8,9 @@ import java.util.function.Function;
 
 /**
  * Administers a group as its owner or admin. Obtain it from {@link PeerLinkClient#manage}. Thread-safe.
+ *
+ * <p>It works for any group. That includes those that an issuer manages ({@link GroupInfo#managedBy}), in which the {@link BackEnd} has an
+ * owner's rights.
  *
  * <p>Requesting a state that already holds succeeds, except where a method lists an error for it. Every future can fail
  * with UNKNOWN_NAME, NOT_A_GROUP, NOT_A_MEMBER or ROLE_TOO_LOW.
@@ -62,7 +66,7 @@ public final class ManagedGroup {
         return change(
                 peer,
                 ChangeGroup.newBuilder()
-                        .setSetRole(ChangeGroup.SetRole.newBuilder().setRole(role.protocol())));
+                        .setSetRole(ChangeGroup.SetRole.newBuilder().setRole(GroupMapper.wire(role))));
     }
 
     /**
@@ -74,7 +78,7 @@ public final class ManagedGroup {
                 peer,
                 ChangeGroup.newBuilder()
                         .setSetRole(ChangeGroup.SetRole.newBuilder()
-                                .setRole(GroupRole.OWNER.protocol())
+                                .setRole(GroupMapper.wire(GroupRole.OWNER))
                                 .setHandOver(true)));
     }
 

@@ -1,5 +1,9 @@
 package io.peerlink.client;
 
+import java.time.Duration;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
 /**
  * Reports a failed SDK operation, with an error code, a message and a hint. Blocking calls throw it. Futures fail with
  * it directly; the SDK does not wrap it in another exception of its own.
@@ -10,6 +14,7 @@ public sealed class PeerLinkException extends RuntimeException permits NoReplyEx
     private final ErrorCode code;
     private final boolean retryable;
     private final String hint;
+    private final long retryAfterMillis;
 
     /**
      * Creates an exception.
@@ -24,14 +29,32 @@ public sealed class PeerLinkException extends RuntimeException permits NoReplyEx
         this.code = code;
         this.hint = hint;
         this.retryable = retryable;
+        this.retryAfterMillis = 0;
     }
 
-    /** Creates an exception with a cause. */
+    /** Creates an exception with a cause. It takes the {@link #retryAfter} of a cause with the same code. */
     public PeerLinkException(ErrorCode code, String message, String hint, boolean retryable, Throwable cause) {
         super(message, cause);
         this.code = code;
         this.hint = hint;
         this.retryable = retryable;
+        this.retryAfterMillis =
+                cause instanceof PeerLinkException same && same.code == code ? same.retryAfterMillis : 0;
+    }
+
+    /** Creates an exception with a time to wait. Zero means that the time is not known. */
+    public PeerLinkException(
+            ErrorCode code,
+            String message,
+            String hint,
+            boolean retryable,
+            Duration retryAfter,
+            @Nullable Throwable cause) {
+        super(message, cause);
+        this.code = code;
+        this.hint = hint;
+        this.retryable = retryable;
+        this.retryAfterMillis = retryAfter.toMillis();
     }
 
     /** Returns the error code. Programs should branch on it instead of the message. */
@@ -47,6 +70,14 @@ public sealed class PeerLinkException extends RuntimeException permits NoReplyEx
     /** Returns true if the same call may succeed later, and false if it will fail again. */
     public boolean retryable() {
         return retryable;
+    }
+
+    /**
+     * Returns the time after which the routers accept one more send, for a RATE_LIMITED that an issuer's {@code sends-per-minute} caused.
+     * It is empty for other errors. The SDK does not repeat such a send.
+     */
+    public Optional<Duration> retryAfter() {
+        return retryAfterMillis > 0 ? Optional.of(Duration.ofMillis(retryAfterMillis)) : Optional.empty();
     }
 
     /** Returns a suggested fix, or an empty string. */

@@ -2,6 +2,7 @@ package io.peerlink.client;
 
 import io.peerlink.client.encryption.Opener;
 import io.peerlink.client.inbox.ReceiptBook;
+import io.peerlink.client.session.GroupMapper;
 import io.peerlink.client.session.Queries;
 import io.peerlink.client.session.Rpc;
 import io.peerlink.client.session.ViewMapper;
@@ -208,14 +209,7 @@ final class Reads {
                                 .setPageSize(PAGE)
                                 .build()),
                 page -> new Rows<>(
-                        page.getMembersList().stream()
-                                .map(member -> new GroupMember(
-                                        member.getPeer(),
-                                        Instant.ofEpochMilli(member.getSinceMs()),
-                                        GroupRole.of(member.getRole()),
-                                        member.getDisplayName()))
-                                .toList(),
-                        page.getMore()),
+                        page.getMembersList().stream().map(GroupMapper::member).toList(), page.getMore()),
                 GroupMember::peer);
     }
 

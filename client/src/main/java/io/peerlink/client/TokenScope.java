@@ -9,5 +9,7 @@ public enum TokenScope {
     /** Manage groups, invitations, the block list and tokens. */
     MANAGE,
     /** Block peers, leave groups, mute conversations, and set the profile and presence. {@link #MANAGE} includes it. */
-    SELF
+    SELF,
+    /** Everything in {@link #SEND} except sending, scheduling and editing: reactions, typing, retractions and receipts. SEND includes it. */
+    INTERACT
 }

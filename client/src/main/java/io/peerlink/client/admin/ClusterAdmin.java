@@ -353,6 +353,11 @@ public final class ClusterAdmin {
         return new Recovery(this);
     }
 
+    /** Returns the calls for the users and the managed groups of any JWT issuer. */
+    public Governance governance() {
+        return new Governance(this);
+    }
+
     /** Returns the queries about any message, queue or peer. */
     public Inspection inspection() {
         return new Inspection(this);

@@ -74,6 +74,7 @@ public final class Inspection {
      * @param credential {@code key}, {@code token} or {@code issuer}
      * @param backlog the unconfirmed messages among the oldest 1,000 entries of its inbox
      * @param backlogCapped whether the inbox has more entries than that
+     * @param suspended whether it is an issuer's user that is suspended
      */
     public record ListedPeer(
             String name,
@@ -82,7 +83,8 @@ public final class Inspection {
             Optional<String> issuer,
             boolean locked,
             long backlog,
-            boolean backlogCapped) {}
+            boolean backlogCapped,
+            boolean suspended) {}
 
     /**
      * Returns the state of any stored message. The routers record the call in their audit log. Fails with UNKNOWN_MESSAGE.
@@ -255,7 +257,8 @@ public final class Inspection {
                         unlessEmpty(each.getIssuer()),
                         each.getLocked(),
                         each.getBacklog(),
-                        each.getBacklogCapped()),
+                        each.getBacklogCapped(),
+                        each.getSuspended()),
                 page.getNextAfterPeer());
     }
 

@@ -8,8 +8,10 @@ import io.peerlink.protocol.v1.EditMessageRequest;
 import io.peerlink.protocol.v1.GetHistoryRequest;
 import io.peerlink.protocol.v1.ListChangesRequest;
 import io.peerlink.protocol.v1.ListInstanceLabelsRequest;
+import io.peerlink.protocol.v1.ListManagedGroupsRequest;
 import io.peerlink.protocol.v1.ListOwnReactionsRequest;
 import io.peerlink.protocol.v1.Profile;
+import io.peerlink.protocol.v1.PutGroupRequest;
 import io.peerlink.protocol.v1.PutUserRequest;
 import io.peerlink.protocol.v1.Request;
 import io.peerlink.protocol.v1.Send;
@@ -31,15 +33,18 @@ public final class RecentRequests {
             ListOwnReactionsRequest.class,
             SetMuteRequest.class);
 
-    private static final Set<Class<?>> CALLS_OF_16 =
-            Set.of(ClearReactionRequest.class, ListInstanceLabelsRequest.class);
+    private static final Set<Class<?>> CALLS_OF_16 = Set.of(
+            ClearReactionRequest.class,
+            ListInstanceLabelsRequest.class,
+            PutGroupRequest.class,
+            ListManagedGroupsRequest.class);
 
     private RecentRequests() {}
 
     /** Returns true if a router whose highest format is {@code format} must not get this session request or unary request. */
     public static boolean isTooNew(Object request, int format) {
         return (format < FORMAT && (CALLS.contains(request.getClass()) || hasRecentField(request)))
-                || (format <= FORMAT && CALLS_OF_16.contains(request.getClass()));
+                || (format <= FORMAT && (CALLS_OF_16.contains(request.getClass()) || hasFieldOf16(request)));
     }
 
     /** Returns the error for a request that was withheld. */
@@ -63,6 +68,12 @@ public final class RecentRequests {
                 || (call instanceof SetWebhookRequest webhook && webhook.getUntilRead())
                 || (call instanceof CreateTokenRequest token
                         && token.getScopesList().contains(TokenScope.SCOPE_SELF));
+    }
+
+    private static boolean hasFieldOf16(Object call) {
+        return (call instanceof PutUserRequest user && user.hasSuspended())
+                || (call instanceof CreateTokenRequest token
+                        && token.getScopesList().contains(TokenScope.SCOPE_INTERACT));
     }
 
     private static boolean hasRecentSetting(Request request) {

@@ -10,6 +10,7 @@ import io.peerlink.client.ErrorCode;
 import io.peerlink.client.PeerLinkException;
 import io.peerlink.protocol.v1.Error;
 import java.security.cert.CertificateException;
+import java.time.Duration;
 import java.util.Optional;
 
 /** Converts protocol errors and gRPC statuses to {@link PeerLinkException}s. */
@@ -21,7 +22,12 @@ public final class ErrorMapper {
     /** Converts an error from the session stream. */
     public static PeerLinkException of(Error error) {
         return new PeerLinkException(
-                code(error.getCode().name()), error.getMessage(), error.getHint(), error.getRetryable());
+                code(error.getCode().name()),
+                error.getMessage(),
+                error.getHint(),
+                error.getRetryable(),
+                Duration.ofMillis(error.getRetryAfterMs()),
+                null);
     }
 
     /** Converts the failure of a stream or a unary call. */
@@ -137,12 +143,21 @@ public final class ErrorMapper {
                         message.startsWith(prefix) ? message.substring(prefix.length()) : message,
                         info.getMetadataOrDefault("hint", ""),
                         info.getMetadataOrDefault("retryable", "false").equals("true"),
+                        retryAfter(info),
                         failure);
             }
         } catch (InvalidProtocolBufferException e) {
             failure.addSuppressed(e);
         }
         return new PeerLinkException(ErrorCode.INTERNAL, message, "", false, failure);
+    }
+
+    private static Duration retryAfter(ErrorInfo info) {
+        try {
+            return Duration.ofMillis(Long.parseLong(info.getMetadataOrDefault("retry_after_ms", "0")));
+        } catch (NumberFormatException e) {
+            return Duration.ZERO;
+        }
     }
 
     private static ErrorCode code(String name) {

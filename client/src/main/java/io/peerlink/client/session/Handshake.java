@@ -40,6 +40,7 @@ final class Handshake {
             ErrorCode.INVITE_INVALID,
             ErrorCode.BAD_KEY,
             ErrorCode.BAD_TOKEN,
+            ErrorCode.SUSPENDED,
             ErrorCode.BAD_NAME);
 
     private final SessionSettings settings;

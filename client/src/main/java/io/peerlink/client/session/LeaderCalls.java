@@ -9,6 +9,7 @@ import io.grpc.stub.ClientCalls;
 import io.grpc.stub.StreamObserver;
 import io.peerlink.client.ErrorCode;
 import io.peerlink.client.PeerLinkException;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -220,7 +221,8 @@ public final class LeaderCalls {
             if (Queries.isRetried(error.code(), credential)
                     || (error.retryable() && error.code() != ErrorCode.INTERNAL)) {
                 long millis = Math.min(RETRY_MILLIS_MAX, RETRY_MILLIS_MIN << Math.min(failures++, 10));
-                thread.schedule(TimeUnit.MILLISECONDS.toNanos(millis), this::attempt);
+                long asked = error.retryAfter().map(Duration::toMillis).orElse(0L);
+                thread.schedule(TimeUnit.MILLISECONDS.toNanos(Math.max(millis, asked)), this::attempt);
             } else {
                 future.completeExceptionally(error);
             }

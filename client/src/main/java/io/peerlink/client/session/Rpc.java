@@ -57,6 +57,8 @@ import io.peerlink.protocol.v1.ListInvitationsRequest;
 import io.peerlink.protocol.v1.ListInvitationsResponse;
 import io.peerlink.protocol.v1.ListJobsRequest;
 import io.peerlink.protocol.v1.ListJobsResponse;
+import io.peerlink.protocol.v1.ListManagedGroupsRequest;
+import io.peerlink.protocol.v1.ListManagedGroupsResponse;
 import io.peerlink.protocol.v1.ListMembersRequest;
 import io.peerlink.protocol.v1.ListMembersResponse;
 import io.peerlink.protocol.v1.ListOwnReactionsRequest;
@@ -75,6 +77,8 @@ import io.peerlink.protocol.v1.MessageSelection;
 import io.peerlink.protocol.v1.OutboxGrpc;
 import io.peerlink.protocol.v1.PurgeJobsRequest;
 import io.peerlink.protocol.v1.PurgeJobsResponse;
+import io.peerlink.protocol.v1.PutGroupRequest;
+import io.peerlink.protocol.v1.PutGroupResponse;
 import io.peerlink.protocol.v1.PutUserRequest;
 import io.peerlink.protocol.v1.QueriesGrpc;
 import io.peerlink.protocol.v1.QueueInfo;
@@ -219,6 +223,9 @@ public final class Rpc<Q, R> {
     public static final Rpc<EraseUserRequest, UserResponse> ERASE_USER = new Rpc<>(BackEndsGrpc.getEraseUserMethod());
     public static final Rpc<AddMembersRequest, AddMembersResponse> ADD_MEMBERS =
             new Rpc<>(BackEndsGrpc.getAddMembersMethod());
+    public static final Rpc<PutGroupRequest, PutGroupResponse> PUT_GROUP = new Rpc<>(BackEndsGrpc.getPutGroupMethod());
+    public static final Rpc<ListManagedGroupsRequest, ListManagedGroupsResponse> LIST_MANAGED_GROUPS =
+            new Rpc<>(BackEndsGrpc.getListManagedGroupsMethod());
     public static final Rpc<SetWebhookRequest, WebhookSecret> SET_WEBHOOK =
             new Rpc<>(WebhooksGrpc.getSetWebhookMethod());
     public static final Rpc<WebhookSelection, WebhookInfo> GET_WEBHOOK = new Rpc<>(WebhooksGrpc.getGetWebhookMethod());

@@ -455,6 +455,7 @@ public final class Session implements InboxHost, LeaderSearch.Owner, LiveStream.
         }
         if (why.code() == ErrorCode.SESSION_REPLACED
                 || why.code() == ErrorCode.CLUSTER_CHANGED
+                || why.code() == ErrorCode.SUSPENDED
                 || why.code() == ErrorCode.NOT_PERMITTED) {
             onRefused(why);
             return;

@@ -28,6 +28,7 @@ public final class TokenMapper {
             case RECEIVE -> io.peerlink.protocol.v1.TokenScope.SCOPE_RECEIVE;
             case MANAGE -> io.peerlink.protocol.v1.TokenScope.SCOPE_MANAGE;
             case SELF -> io.peerlink.protocol.v1.TokenScope.SCOPE_SELF;
+            case INTERACT -> io.peerlink.protocol.v1.TokenScope.SCOPE_INTERACT;
         };
     }
 }

@@ -6,11 +6,15 @@ import io.peerlink.client.ErrorCode;
 import io.peerlink.client.PeerLinkException;
 import io.peerlink.protocol.v1.CreateGroup;
 import io.peerlink.protocol.v1.CreateQueue;
+import io.peerlink.protocol.v1.CreateTokenRequest;
 import io.peerlink.protocol.v1.Profile;
+import io.peerlink.protocol.v1.PutGroupRequest;
+import io.peerlink.protocol.v1.PutUserRequest;
 import io.peerlink.protocol.v1.QueueSettings;
 import io.peerlink.protocol.v1.Request;
 import io.peerlink.protocol.v1.Requests;
 import io.peerlink.protocol.v1.SetProfile;
+import io.peerlink.protocol.v1.TokenScope;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -41,5 +45,20 @@ final class RecentRequestsTest {
             assertThat(change.future().handle((done, failure) -> ((PeerLinkException) failure).code()))
                     .isCompletedWithValue(ErrorCode.UPGRADE_PENDING);
         }
+    }
+
+    @Test
+    void anOlderRouterDoesNotGetASuspensionThatItWouldIgnore() {
+        for (Object request : List.of(
+                PutUserRequest.newBuilder().setSuspended(false).build(),
+                PutGroupRequest.getDefaultInstance(),
+                CreateTokenRequest.newBuilder()
+                        .addScopes(TokenScope.SCOPE_INTERACT)
+                        .build())) {
+            assertThat(RecentRequests.isTooNew(request, 15)).isTrue();
+            assertThat(RecentRequests.isTooNew(request, 16)).isFalse();
+        }
+        assertThat(RecentRequests.isTooNew(PutUserRequest.getDefaultInstance(), 15))
+                .isFalse();
     }
 }

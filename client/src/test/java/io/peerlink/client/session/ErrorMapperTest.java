@@ -13,6 +13,7 @@ import io.peerlink.client.PeerLinkException;
 import io.peerlink.protocol.v1.Error;
 import java.io.IOException;
 import java.security.cert.CertificateException;
+import java.time.Duration;
 import javax.net.ssl.SSLHandshakeException;
 import org.junit.jupiter.api.Test;
 
@@ -40,6 +41,28 @@ class ErrorMapperTest {
                 ErrorMapper.of(Error.newBuilder().setCodeValue(12345).build());
 
         assertThat(mapped.code()).isEqualTo(ErrorCode.UNKNOWN);
+    }
+
+    @Test
+    void keepsTheTimeToWaitOfARateLimit() {
+        Error.Builder error = Error.newBuilder().setCode(io.peerlink.protocol.v1.ErrorCode.RATE_LIMITED);
+
+        assertThat(ErrorMapper.of(error.build()).retryAfter()).isEmpty();
+        assertThat(ErrorMapper.of(error.setRetryAfterMs(1_500).build()).retryAfter())
+                .contains(Duration.ofMillis(1_500));
+        assertThat(rateLimitedCall("1500").retryAfter()).contains(Duration.ofMillis(1_500));
+        assertThat(rateLimitedCall("soon").retryAfter()).isEmpty();
+    }
+
+    private static PeerLinkException rateLimitedCall(String retryAfterMs) {
+        return ErrorMapper.of(StatusProto.toStatusRuntimeException(com.google.rpc.Status.newBuilder()
+                .setCode(com.google.rpc.Code.RESOURCE_EXHAUSTED_VALUE)
+                .addDetails(Any.pack(ErrorInfo.newBuilder()
+                        .setDomain("peerlink")
+                        .setReason("RATE_LIMITED")
+                        .putMetadata("retry_after_ms", retryAfterMs)
+                        .build()))
+                .build()));
     }
 
     @Test
