@@ -1,6 +1,7 @@
 package io.peerlink.cli.output;
 
 import io.peerlink.client.GroupInfo;
+import io.peerlink.client.PutGroupResult;
 import io.peerlink.client.WebhookStatus;
 import java.time.Duration;
 import java.util.List;
@@ -13,6 +14,25 @@ public final class ApplicationTables {
 
     public static Table groups(List<GroupInfo> groups, OutputFormat format) {
         return settings(groups).withLabel("title", groups, GroupInfo::title, format);
+    }
+
+    public static Table managedGroups(List<GroupInfo> groups, OutputFormat format) {
+        return settings(groups)
+                .with("managed_by", groups, group -> Table.orNotKnown(group.managedBy()))
+                .withLabel("title", groups, GroupInfo::title, format);
+    }
+
+    public static Table putGroup(PutGroupResult result, OutputFormat format) {
+        GroupInfo group = result.group();
+        return new Table(
+                        List.of("group", "managed_by", "created", "added", "members"),
+                        List.of(List.of(
+                                group.name(),
+                                Table.orNotKnown(group.managedBy()),
+                                result.created(),
+                                result.added(),
+                                group.members())))
+                .asProperties(format);
     }
 
     private static Table settings(List<GroupInfo> groups) {
@@ -34,6 +54,7 @@ public final class ApplicationTables {
         return settings(List.of(group))
                 .with("title", List.of(group), GroupInfo::title)
                 .withRetention(retention)
+                .with("managed_by", List.of(group), info -> Table.orNotKnown(info.managedBy()))
                 .asProperties(format);
     }
 

@@ -51,6 +51,8 @@ public enum EventType {
     REMOVED("removed", "Removed"),
     BANNED("banned", "Banned"),
     UNBANNED("unbanned", "Unbanned"),
+    SUSPENDED("suspended", "Suspended"),
+    UNSUSPENDED("unsuspended", "Unsuspended"),
     DELETED("deleted", "Deleted"),
     MADE_READER("made_reader", "Made reader"),
     MADE_MEMBER("made_member", "Made member"),

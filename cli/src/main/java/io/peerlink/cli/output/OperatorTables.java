@@ -73,7 +73,16 @@ public final class OperatorTables {
 
     public static Table peers(List<Inspection.ListedPeer> peers) {
         return new Table(
-                List.of("peer", "state", "last_seen", "credential", "issuer", "locked", "backlog", "backlog_capped"),
+                List.of(
+                        "peer",
+                        "state",
+                        "last_seen",
+                        "credential",
+                        "issuer",
+                        "locked",
+                        "backlog",
+                        "backlog_capped",
+                        "suspended"),
                 peers.stream()
                         .map(peer -> List.<Object>of(
                                 peer.name(),
@@ -83,7 +92,8 @@ public final class OperatorTables {
                                 Table.orNotKnown(peer.issuer()),
                                 peer.locked(),
                                 peer.backlog(),
-                                peer.backlogCapped()))
+                                peer.backlogCapped(),
+                                peer.suspended()))
                         .toList());
     }
 }

@@ -1,22 +1,51 @@
 package io.peerlink.integration.security;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
+import static org.awaitility.Awaitility.await;
 
 import io.peerlink.cli.local.LocalRouter;
+import io.peerlink.client.BackEnd;
+import io.peerlink.client.ConnectionState;
+import io.peerlink.client.ErrorCode;
+import io.peerlink.client.GroupInfo;
+import io.peerlink.client.GroupMember;
+import io.peerlink.client.GroupRole;
+import io.peerlink.client.GroupSettings;
+import io.peerlink.client.MessageId;
+import io.peerlink.client.OutgoingMessage;
+import io.peerlink.client.Page;
+import io.peerlink.client.PeerLinkClient;
+import io.peerlink.client.PeerLinkException;
+import io.peerlink.client.PutGroupResult;
+import io.peerlink.client.admin.ClusterAdmin;
+import io.peerlink.client.admin.Governance;
 import io.peerlink.client.admin.OperatorToken;
 import io.peerlink.client.identity.Identity;
+import io.peerlink.client.identity.JwtNames;
+import io.peerlink.integration.support.CommandResult;
+import io.peerlink.integration.support.ShellProcess;
 import io.peerlink.integration.support.TestCluster;
 import io.peerlink.integration.support.TestIssuer;
 import io.peerlink.integration.support.web.WebClient;
 import io.peerlink.integration.support.web.WebResponse;
 import io.peerlink.integration.support.web.WebSocketClient;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
 
-/** Tests an issuer's rules, suspension and managed groups over HTTP and WebSocket, with the clients on different routers. */
+/** Tests an issuer's rules, suspension and managed groups over HTTP, WebSocket, the Java SDK and the command line, with the clients on different routers. */
 @Tag("parallel")
 @Tag("extended")
 final class GovernanceIT {
@@ -24,6 +53,7 @@ final class GovernanceIT {
     private static final TestIssuer SHOP = new TestIssuer("shop");
     private static final TestIssuer BLOG = new TestIssuer("blog");
     private static final TestIssuer SLOW = new TestIssuer("slow");
+    private static final TestIssuer CLUB = new TestIssuer("club");
 
     @RegisterExtension
     static final TestCluster CLUSTER = TestCluster.ofThree()
@@ -31,6 +61,7 @@ final class GovernanceIT {
             .operatedBy(OPERATOR)
             .with(SHOP.config())
             .with(BLOG.config("derive-names = always, isolated = true"))
+            .with(CLUB.config("derive-names = always, sends-per-minute = 1"))
             .with(SLOW.config("sends-per-minute = 3, profiles = back-end, reactions = emoji"));
 
     private final List<LocalRouter> followers = CLUSTER.routers().stream()
@@ -40,6 +71,9 @@ final class GovernanceIT {
     private final WebClient there = WebClient.of(followers.get(1));
     private final WebClient operator = here.as(OperatorToken.create(OPERATOR, "peerlink-local", Duration.ofHours(1))
             .secret());
+
+    @TempDir
+    private Path directory;
 
     private WebClient backEnd(String name, String issuer) {
         WebClient backEnd = here.register(name);
@@ -195,5 +229,170 @@ final class GovernanceIT {
 
         operator.delete("/v1/peers/moderator/grant").expect(204);
         api.at(followers.get(1)).get("/v1/conversations/order-1/messages").expect(404, "UNKNOWN_CONVERSATION");
+    }
+
+    @Test
+    void aSuspensionIsFinalForAJavaClientAndANewClientGetsWhatWaited() {
+        String name = JwtNames.derived("club", "7");
+        try (PeerLinkClient api = javaBackEnd("java-suspender", "club");
+                PeerLinkClient user = javaUser(CLUB, name, "7").connect()) {
+            assertThat(api.backEnd("club").suspendUser("7").join()).isEqualTo(name);
+
+            await().atMost(TestCluster.PATIENCE).until(() -> user.state() == ConnectionState.REFUSED);
+            assertThat(failure(() -> user.send(OutgoingMessage.text(name, "refused")))
+                            .code())
+                    .isEqualTo(ErrorCode.SUSPENDED);
+            try (PeerLinkClient again = javaUser(CLUB, name, "7")) {
+                assertThat(failure(again::connect).code()).isEqualTo(ErrorCode.SUSPENDED);
+            }
+            assertThat(admin().inspection().peers(name, "", 1).items().get(0).suspended())
+                    .isTrue();
+            api.send(OutgoingMessage.text(name, "waited"));
+            api.backEnd("club").restoreUser("7").join();
+        }
+        try (PeerLinkClient user = javaUser(CLUB, name, "7").connect()) {
+            CompletableFuture<String> received = new CompletableFuture<>();
+            user.subscribe(message -> received.complete(message.text()));
+            assertThat(received).succeedsWithin(TestCluster.PATIENCE).isEqualTo("waited");
+
+            MessageId sent = user.send(OutgoingMessage.text(name, "first")).id();
+            for (PeerLinkException refusal : List.of(
+                    failure(() -> user.send(OutgoingMessage.text(name, "second"))),
+                    failure(() -> user.chat().react(sent, "ok").join()))) {
+                assertThat(refusal.code()).isEqualTo(ErrorCode.RATE_LIMITED);
+                assertThat(refusal.retryAfter().orElseThrow()).isBetween(Duration.ofMillis(1), Duration.ofMinutes(1));
+            }
+        }
+    }
+
+    @Test
+    void aBackEndAndAnOperatorRunAManagedGroupInJava() {
+        Governance any = admin().governance();
+        try (PeerLinkClient api = javaBackEnd("java-moderator", "blog")) {
+            BackEnd blog = api.backEnd("blog");
+            String reader = any.putUser("blog", "reader");
+
+            PutGroupResult put = blog.putGroup(
+                            "article-1",
+                            List.of("reader", "absent", "absent"),
+                            GroupSettings.none().withTitle("One"))
+                    .join();
+            assertThat(put)
+                    .isEqualTo(new PutGroupResult(
+                            new GroupInfo(
+                                    "article-1",
+                                    true,
+                                    false,
+                                    false,
+                                    1,
+                                    Optional.of(GroupRole.OWNER),
+                                    0,
+                                    "One",
+                                    Optional.of("blog")),
+                            true,
+                            1,
+                            Map.of("absent", ErrorCode.UNKNOWN_NAME)));
+            any.putGroup("blog", "article-2", List.of(), GroupSettings.none());
+            Page<GroupInfo> first = blog.groups("", 1).join();
+            assertThat(any.groups("blog", first.cursor(), 1).items())
+                    .map(GroupInfo::name)
+                    .containsExactly("article-2");
+
+            MessageId sent =
+                    api.send(OutgoingMessage.text("article-1", "wrong")).id();
+            assertThat(any.retract(sent).recipients()).hasSize(1);
+            any.setRole("article-1", reader, GroupRole.READER);
+            assertThat(any.members("article-1")).map(GroupMember::role).containsExactly(GroupRole.READER);
+            any.ban("article-1", reader);
+            assertThat(blog.putGroup("article-1", List.of(reader)).join().skipped())
+                    .containsEntry(reader, ErrorCode.BANNED);
+            any.unban("article-1", reader);
+            assertThat(blog.putGroup("article-1", List.of(reader)).join().added())
+                    .isOne();
+            any.remove("article-1", reader);
+            assertThat(any.updateGroup("article-1", GroupSettings.none().withAnnouncements(true)))
+                    .extracting(GroupInfo::members, GroupInfo::title, GroupInfo::announcements)
+                    .containsExactly(0, "One", true);
+            assertThat(any.eraseUser("blog", "reader")).isEqualTo(reader);
+            any.deleteGroup("article-1");
+            api.manage("article-2").delete().join();
+            assertThat(blog.groups("", 1).join().items()).isEmpty();
+        }
+    }
+
+    @Test
+    @Tag("long")
+    void theCommandLineServesABackEndAnOperatorAndAUserWithADerivedName() throws Exception {
+        Map<String, String> api =
+                Map.of("PEERLINK_TOKEN", backEnd("cli-api", "club").token());
+        Map<String, String> admin = Map.of("PEERLINK_OPERATOR_TOKEN", operator.token());
+        Map<String, String> user = Map.of("PEERLINK_TOKEN", CLUB.valid("8"));
+        String name = JwtNames.derived("club", "8");
+
+        assertThat(cli(0, admin, "admin suspend 8 --issuer club")).contains("Suspended " + name);
+        assertThat(cli(7, user, "group ls")).contains("SUSPENDED");
+        assertThat(cli(0, admin, "peers " + name + " -o json")).contains("\"suspended\":true");
+        assertThat(cli(0, admin, "admin unsuspend " + name)).contains("Unsuspended " + name);
+
+        assertThat(cli(3, api, "group create case-1 --issuer club --member 8 --member 9"))
+                .contains("created true", "added 1", "not added: 9 (UNKNOWN_NAME)");
+        assertThat(cli(0, user, "group info case-1")).contains("managed_by club");
+        cli(0, user, "send case-1 first");
+        assertThat(cli(5, user, "send case-1 second")).contains("RATE_LIMITED", "retry in");
+        String token =
+                cli(0, user, "token create --scope interact,receive,self").strip();
+        assertThat(cli(0, Map.of("PEERLINK_TOKEN", token), "export"))
+                .contains("\"text\":\"first\"")
+                .doesNotContain("schedules");
+
+        assertThat(cli(0, api, "group ls --issuer club")).startsWith("case-1 true joined false 1 owner club");
+        assertThat(cli(0, api, "group members case-1")).startsWith(name);
+        cli(0, api, "retract case-1/1");
+        cli(0, api, "group remove case-1 " + name);
+        assertThat(cli(0, admin, "group create case-1 --issuer club --member 8"))
+                .contains("created false", "added 1");
+        assertThat(cli(0, admin, "admin groups --issuer club")).startsWith("case-1 ");
+        assertThat(cli(0, admin, "group members case-1")).startsWith(name);
+        cli(0, admin, "retract case-1/1");
+        assertThat(cli(0, admin, "group ban case-1 " + name)).contains("Banned " + name);
+        assertThat(cli(0, admin, "group delete case-1")).contains("Deleted case-1");
+    }
+
+    /** Returns the output and the errors of a command that must exit with the status. */
+    private String cli(int status, Map<String, String> credential, String words)
+            throws IOException, InterruptedException {
+        ProcessBuilder command = ShellProcess.prepare(CLUSTER.servers(), directory, words.split(" ", -1));
+        command.environment().putAll(credential);
+        CommandResult result =
+                CommandResult.run(command, directory, new byte[0]).assertStatus(status);
+        return result.output() + result.errors();
+    }
+
+    private static ClusterAdmin admin() {
+        return new ClusterAdmin(CLUSTER.servers(), TestCluster.PATIENCE, CLUSTER.trust(), Optional.of(OPERATOR));
+    }
+
+    private static PeerLinkClient javaBackEnd(String name, String issuer) {
+        PeerLinkClient client = PeerLinkClient.builder()
+                .servers(CLUSTER.servers())
+                .identity(Identity.generate(name))
+                .build()
+                .connect();
+        admin().grantBackEnd(name, Optional.of(issuer));
+        return client;
+    }
+
+    private static PeerLinkClient javaUser(TestIssuer issuer, String name, String subject) {
+        return PeerLinkClient.builder()
+                .servers(CLUSTER.servers())
+                .jwt(name, () -> issuer.valid(subject))
+                .build();
+    }
+
+    private static PeerLinkException failure(ThrowingCallable call) {
+        Throwable thrown = catchThrowable(call);
+        Throwable cause = thrown instanceof CompletionException ? thrown.getCause() : thrown;
+        assertThat(cause).isInstanceOf(PeerLinkException.class);
+        return (PeerLinkException) Objects.requireNonNull(cause);
     }
 }

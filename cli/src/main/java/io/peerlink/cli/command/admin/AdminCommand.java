@@ -22,9 +22,9 @@ import picocli.CommandLine.Spec;
 /** {@code peerlink admin}. */
 @Command(
         name = "admin",
-        header = "Manage invites and names, and any peer's tokens, schedules and webhooks.",
+        header = "Manage invites, names, suspensions, tokens, schedules and webhooks.",
         description = "For operators (see peerlink operator). A code is shown only once; routers store only its hash.")
-public final class AdminCommand extends RecoveryCommands implements Runnable {
+public final class AdminCommand extends GovernanceCommands implements Runnable {
     @Spec
     private @Nullable CommandSpec spec;
 
@@ -111,7 +111,7 @@ public final class AdminCommand extends RecoveryCommands implements Runnable {
     @Command(
             header = "Make a peer the back end of a JWT issuer.",
             description =
-                    "A back end can create and erase the issuer's users and add them to its groups. It cannot read their messages.")
+                    "A back end creates, suspends and erases the issuer's users. It also reads and moderates the issuer's managed groups.")
     int grant(
             @Parameters(paramLabel = "PEER") String peer,
             @Option(names = "--issuer", paramLabel = "ISSUER", description = "its name in access.issuers") @Nullable String issuer,

@@ -1,5 +1,6 @@
 package io.peerlink.cli.command.peer;
 
+import io.peerlink.cli.options.ListOptions;
 import io.peerlink.cli.output.ChatTables;
 import java.util.Objects;
 import java.util.concurrent.Callable;
@@ -23,8 +24,8 @@ public final class ConversationsCommand implements Callable<Integer> {
         return PeerTask.run(
                 Objects.requireNonNull(spec),
                 PeerTask.opening(true),
-                task -> list.print(
-                        task,
+                task -> task.print(
+                        list,
                         task.client().chat()::conversations,
                         page -> ChatTables.conversations(page, task.printer().format())));
     }

@@ -1,5 +1,6 @@
 package io.peerlink.cli.command.peer;
 
+import io.peerlink.cli.options.ListOptions;
 import io.peerlink.cli.output.ApplicationTables;
 import io.peerlink.cli.output.EventType;
 import io.peerlink.cli.output.OutputEvent;
@@ -9,11 +10,14 @@ import io.peerlink.client.GroupInfo;
 import io.peerlink.client.GroupRole;
 import io.peerlink.client.GroupSettings;
 import io.peerlink.client.ManagedGroup;
+import io.peerlink.client.admin.Governance;
 import java.time.Duration;
+import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -25,7 +29,11 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /** {@code peerlink group}. */
-@Command(name = "group", header = "Create, join, leave, list and manage groups.")
+@Command(
+        name = "group",
+        header = "Create, join, leave, list and manage groups.",
+        description =
+                "An operator can run create, update, ls, members, remove, ban, unban, role and delete for managed groups.")
 public final class GroupCommand implements Runnable {
     @Spec
     private @Nullable CommandSpec spec;
@@ -40,7 +48,13 @@ public final class GroupCommand implements Runnable {
         throw new ParameterException(spec().commandLine(), "group needs a command; see peerlink group --help");
     }
 
-    @Command(header = "Create a group with yourself as its first member and owner.")
+    @Command(
+            header = "Create a group with yourself as its first member and owner.",
+            description = {
+                "With --issuer, the issuer's back end or an operator creates a private managed group without joining it.",
+                "If that group exists, the command only adds the members.%n",
+                "  peerlink group create order-17 --issuer shop --member 42 --member 'auth0|64f1c2'"
+            })
     int create(
             @Parameters(paramLabel = "GROUP") String group,
             @Option(names = "--private", description = "only invited peers may join") boolean closed,
@@ -54,14 +68,28 @@ public final class GroupCommand implements Runnable {
                     boolean announcements,
             @Option(names = "--title", paramLabel = "TEXT", defaultValue = "", description = "up to 100 characters")
                     String title,
-            @Mixin RetentionOption retention)
+            @Mixin RetentionOption retention,
+            @Option(names = "--issuer", paramLabel = "ISSUER", description = "the JWT issuer that manages the group")
+                    @Nullable String issuer,
+            @Option(
+                            names = "--member",
+                            paramLabel = "USER",
+                            description = "with --issuer: a subject or a peer name; repeatable")
+                    @Nullable List<String> members)
             throws Exception {
         GroupSettings settings = retention
                 .applyTo(GroupSettings.none())
                 .withTitle(title)
-                .withPrivate(closed)
+                .withPrivate(closed || issuer != null)
                 .withSharedHistory(history == History.SHARED)
                 .withAnnouncements(announcements);
+        if (issuer != null) {
+            return ManagedGroups.put(spec(), issuer, group, members == null ? List.of() : members, settings);
+        }
+        if (members != null) {
+            throw new ParameterException(
+                    spec().commandLine(), "--member needs --issuer; for another group, use group invite");
+        }
         return PeerTask.run(spec(), task -> {
             task.await(task.client().groupSettings().create(group, settings));
             task.printer().print(new OutputEvent.GroupCreated(group.toLowerCase(Locale.ROOT)));
@@ -95,11 +123,16 @@ public final class GroupCommand implements Runnable {
         GroupSettings shared = history == null ? access : access.withSharedHistory(history == History.SHARED);
         GroupSettings roles = announcements == null ? shared : shared.withAnnouncements(announcements);
         GroupSettings settings = retention.applyTo(title == null ? roles : roles.withTitle(title));
-        return PeerTask.run(
-                spec(), task -> print(task, task.client().groupSettings().update(group, settings)));
+        return OperatorTask.runEither(
+                spec(),
+                operator -> operator.printer()
+                        .print(ApplicationTables.managedGroups(
+                                List.of(operator.governance().updateGroup(group, settings)),
+                                operator.printer().format())),
+                task -> print(task, task.client().groupSettings().update(group, settings)));
     }
 
-    @Command(header = "Show a group's settings and your role.")
+    @Command(header = "Show a group's settings, your role, and the issuer that manages it.")
     int info(@Parameters(paramLabel = "GROUP") String group) throws Exception {
         return PeerTask.run(
                 spec(), task -> print(task, task.client().groupSettings().get(group)));
@@ -116,8 +149,8 @@ public final class GroupCommand implements Runnable {
     int listPublic(@Mixin ListOptions list) throws Exception {
         return PeerTask.run(
                 spec(),
-                task -> list.print(
-                        task,
+                task -> task.print(
+                        list,
                         task.client().groupSettings()::listPublic,
                         groups ->
                                 ApplicationTables.groups(groups, task.printer().format())));
@@ -139,21 +172,43 @@ public final class GroupCommand implements Runnable {
         });
     }
 
-    @Command(name = "ls", header = "List the groups you are a member of.")
-    int list() throws Exception {
-        return PeerTask.run(spec(), task -> {
-            task.printer().print(ResultTables.groups(task.await(task.client().groups())));
+    @Command(
+            name = "ls",
+            header = "List the groups you are a member of.",
+            description = "An operator lists the managed groups. --limit and --all apply only to managed groups.")
+    int list(
+            @Option(
+                            names = "--issuer",
+                            paramLabel = "ISSUER",
+                            defaultValue = "",
+                            description = "list this issuer's managed groups, as its back end or an operator")
+                    String issuer,
+            @Mixin ListOptions list)
+            throws Exception {
+        return OperatorTask.runEither(spec(), operator -> ManagedGroups.list(operator, issuer, list), task -> {
+            if (issuer.isEmpty()) {
+                task.printer()
+                        .print(ResultTables.groups(task.await(task.client().groups())));
+            } else {
+                ManagedGroups.list(task, issuer, list);
+            }
         });
     }
 
     @Command(header = "List the members of one of your groups.")
     int members(@Parameters(paramLabel = "GROUP") String group) throws Exception {
-        return PeerTask.run(spec(), task -> {
-            task.printer()
-                    .print(ResultTables.members(
-                            task.await(task.client().members(group)),
-                            task.printer().format()));
-        });
+        return OperatorTask.runEither(
+                spec(),
+                operator -> operator.printer()
+                        .print(ResultTables.members(
+                                operator.governance().members(group),
+                                operator.printer().format())),
+                task -> {
+                    task.printer()
+                            .print(ResultTables.members(
+                                    task.await(task.client().members(group)),
+                                    task.printer().format()));
+                });
     }
 
     @Command(header = "Invite a peer to a group.")
@@ -173,19 +228,19 @@ public final class GroupCommand implements Runnable {
     @Command(header = "Remove a member or withdraw an invitation.")
     int remove(@Parameters(paramLabel = "GROUP") String group, @Parameters(paramLabel = "PEER") String peer)
             throws Exception {
-        return manage(EventType.REMOVED, group, peer, managed -> managed.remove(peer));
+        return manage(EventType.REMOVED, group, peer, managed -> managed.remove(peer), any -> any.remove(group, peer));
     }
 
     @Command(header = "Remove a peer and prevent it from rejoining.")
     int ban(@Parameters(paramLabel = "GROUP") String group, @Parameters(paramLabel = "PEER") String peer)
             throws Exception {
-        return manage(EventType.BANNED, group, peer, managed -> managed.ban(peer));
+        return manage(EventType.BANNED, group, peer, managed -> managed.ban(peer), any -> any.ban(group, peer));
     }
 
     @Command(header = "Lift a peer's ban.")
     int unban(@Parameters(paramLabel = "GROUP") String group, @Parameters(paramLabel = "PEER") String peer)
             throws Exception {
-        return manage(EventType.UNBANNED, group, peer, managed -> managed.unban(peer));
+        return manage(EventType.UNBANNED, group, peer, managed -> managed.unban(peer), any -> any.unban(group, peer));
     }
 
     @Command(header = "Set a member's role: reader, member, admin or owner.")
@@ -194,7 +249,12 @@ public final class GroupCommand implements Runnable {
             @Parameters(paramLabel = "PEER") String peer,
             @Parameters(paramLabel = "ROLE") GroupRole role)
             throws Exception {
-        return manage(EventType.of(role), group, peer, managed -> managed.setRole(peer, role));
+        return manage(
+                EventType.of(role),
+                group,
+                peer,
+                managed -> managed.setRole(peer, role),
+                any -> any.setRole(group, peer, role));
     }
 
     @Command(header = "Make another member an owner and yourself an admin.")
@@ -205,16 +265,42 @@ public final class GroupCommand implements Runnable {
 
     @Command(header = "Delete a group. Sent messages are still delivered; the name stays reserved.")
     int delete(@Parameters(paramLabel = "GROUP") String group) throws Exception {
-        return manage(EventType.DELETED, group, "", ManagedGroup::delete);
+        return manage(EventType.DELETED, group, "", ManagedGroup::delete, any -> any.deleteGroup(group));
     }
 
     private int manage(
             EventType done, String group, String peer, Function<ManagedGroup, CompletableFuture<GroupChange>> change)
             throws Exception {
-        return PeerTask.run(spec(), task -> {
-            var changed = task.await(change.apply(task.client().manage(group)));
-            task.printer().print(new OutputEvent.Changed(done, peer.toLowerCase(Locale.ROOT), changed.group()));
-        });
+        return PeerTask.run(spec(), asPeer(done, group, peer, change));
+    }
+
+    /** Runs a change that an operator can also make in a managed group. */
+    private int manage(
+            EventType done,
+            String group,
+            String peer,
+            Function<ManagedGroup, CompletableFuture<GroupChange>> change,
+            Consumer<Governance> asOperator)
+            throws Exception {
+        return OperatorTask.runEither(
+                spec(),
+                operator -> {
+                    asOperator.accept(operator.governance());
+                    operator.printer().print(changed(done, group, peer));
+                },
+                asPeer(done, group, peer, change));
+    }
+
+    private static PeerTask.Action asPeer(
+            EventType done, String group, String peer, Function<ManagedGroup, CompletableFuture<GroupChange>> change) {
+        return task -> {
+            task.await(change.apply(task.client().manage(group)));
+            task.printer().print(changed(done, group, peer));
+        };
+    }
+
+    private static OutputEvent changed(EventType done, String group, String peer) {
+        return new OutputEvent.Changed(done, peer.toLowerCase(Locale.ROOT), group.toLowerCase(Locale.ROOT));
     }
 
     private CommandSpec spec() {

@@ -7,12 +7,13 @@ import io.peerlink.cli.options.CommonOptions;
 import io.peerlink.cli.output.Printer;
 import io.peerlink.client.MessageId;
 import io.peerlink.client.admin.ClusterAdmin;
+import io.peerlink.client.admin.Governance;
 import io.peerlink.client.admin.Inspection;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 
-/** Runs a read-only command of peers with an operator's requests. */
+/** Runs a command of peers with an operator's requests. */
 record OperatorTask(ClusterAdmin admin, Printer printer) {
     /** The body of a command. */
     interface Action {
@@ -31,6 +32,10 @@ record OperatorTask(ClusterAdmin admin, Printer printer) {
 
     Inspection inspection() {
         return admin.inspection();
+    }
+
+    Governance governance() {
+        return admin.governance();
     }
 
     /** Parses a complete message id. A peer's short forms need its name or its history. */

@@ -7,9 +7,11 @@ import io.peerlink.cli.connect.Secrets;
 import io.peerlink.cli.error.CliException;
 import io.peerlink.cli.error.ExitCode;
 import io.peerlink.cli.options.CommonOptions;
+import io.peerlink.cli.options.ListOptions;
 import io.peerlink.cli.output.Printer;
 import io.peerlink.client.ClientBuilder;
 import io.peerlink.client.ConnectionEvent;
+import io.peerlink.client.Page;
 import io.peerlink.client.PeerLinkClient;
 import java.time.Duration;
 import java.util.Optional;
@@ -17,6 +19,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeoutException;
+import java.util.function.BiFunction;
 import java.util.function.UnaryOperator;
 import picocli.CommandLine.Model.CommandSpec;
 
@@ -110,6 +113,15 @@ final class PeerTask {
 
     CommonOptions options() {
         return options;
+    }
+
+    /** Prints the pages of a list up to its limit. {@code pages} takes a cursor and a page size. */
+    <T> void print(
+            ListOptions list,
+            BiFunction<String, Integer, CompletableFuture<Page<T>>> pages,
+            ListOptions.Layout<T> layout)
+            throws InterruptedException {
+        list.print(printer(), (cursor, size) -> await(pages.apply(cursor, size)), layout);
     }
 
     /** Waits for an event without a timeout. Fails if the routers end the session permanently. */

@@ -1,5 +1,6 @@
 package io.peerlink.cli.command.peer;
 
+import io.peerlink.cli.options.ListOptions;
 import io.peerlink.cli.output.ChatTables;
 import io.peerlink.cli.output.OperatorTables;
 import io.peerlink.client.Chat;
@@ -40,8 +41,8 @@ public final class PeersCommand implements Callable<Integer> {
     public Integer call() throws Exception {
         return OperatorTask.runEither(Objects.requireNonNull(spec), this::listAll, task -> {
             Chat chat = task.client().chat();
-            list.<Profile>print(
-                    task,
+            task.<Profile>print(
+                    list,
                     (cursor, size) -> chat.search(prefix, tag, cursor, size),
                     page -> ChatTables.peers(
                             page,

@@ -2,6 +2,7 @@ package io.peerlink.cli.command.peer;
 
 import io.peerlink.cli.error.CliException;
 import io.peerlink.cli.error.ExitCode;
+import io.peerlink.cli.options.ListOptions;
 import io.peerlink.cli.output.EventType;
 import io.peerlink.cli.output.OperatorTables;
 import io.peerlink.cli.output.OutboxViews;
@@ -223,8 +224,8 @@ public final class QueueCommand implements Runnable {
                             (cursor, limit) -> operator.inspection().scheduledJobs(name, cursor, limit),
                             jobs -> OutboxViews.scheduledJobs(
                                     jobs, operator.printer().format())),
-                    task -> list.print(
-                            task,
+                    task -> task.print(
+                            list,
                             task.client().queue(name)::scheduled,
                             jobs -> OutboxViews.scheduledJobs(
                                     jobs, task.printer().format())));
@@ -238,8 +239,8 @@ public final class QueueCommand implements Runnable {
                                 : operator.inspection()
                                         .jobs(name, JobStatus.State.valueOf(state.name()), cursor, limit),
                         jobs -> OperatorTables.jobs(jobs, operator.printer().format())),
-                task -> list.print(
-                        task,
+                task -> task.print(
+                        list,
                         (cursor, limit) -> state == Listed.BLOCKED
                                 ? task.client().queue(name).blocked(cursor, limit)
                                 : task.client().queue(name).jobs(JobStatus.State.valueOf(state.name()), cursor, limit),
@@ -255,8 +256,8 @@ public final class QueueCommand implements Runnable {
                         (cursor, limit) -> operator.inspection().deadLetters(name, cursor, limit),
                         letters -> OperatorTables.deadLetters(
                                 letters, operator.printer().format())),
-                task -> list.print(
-                        task,
+                task -> task.print(
+                        list,
                         task.client().queue(name)::deadLetters,
                         letters ->
                                 QueueTables.deadLetters(letters, task.printer().format())));

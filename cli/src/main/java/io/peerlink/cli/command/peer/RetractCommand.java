@@ -17,7 +17,8 @@ import picocli.CommandLine.Spec;
         header = "Cancel a message and remove its content from the history.",
         description = {
             "Prints each recipient's state, and notifies the participants. The sender, and an owner or admin of the group,",
-            "can retract a message. Copies that recipients have made are not affected."
+            "can retract a message. Copies that recipients have made are not affected.",
+            "In a managed group, the issuer's back end and an operator can retract any message."
         })
 public final class RetractCommand implements Callable<Integer> {
     @Spec
@@ -29,8 +30,10 @@ public final class RetractCommand implements Callable<Integer> {
     @Override
     public Integer call() throws Exception {
         MessageId message = ConversationName.exactMessage(id);
-        return PeerTask.run(
+        return OperatorTask.runEither(
                 Objects.requireNonNull(spec),
+                operator -> operator.printer()
+                        .print(ResultTables.status(operator.governance().retract(message))),
                 task -> task.printer()
                         .print(ResultTables.status(task.await(task.client().retract(message)))));
     }

@@ -2,6 +2,7 @@ package io.peerlink.cli.command.peer;
 
 import io.peerlink.cli.error.CliException;
 import io.peerlink.cli.error.ExitCode;
+import io.peerlink.cli.options.ListOptions;
 import io.peerlink.cli.output.OperatorTables;
 import io.peerlink.cli.output.OutboxViews;
 import io.peerlink.client.MessageId;
@@ -42,8 +43,8 @@ public final class ScheduledCommand implements Runnable {
         return OperatorTask.runEither(
                 spec(),
                 operator -> listAll(operator, conversation, failed, list),
-                task -> list.print(
-                        task,
+                task -> task.print(
+                        list,
                         (cursor, limit) -> failed
                                 ? task.client().schedules().listFailed(conversation, cursor, limit)
                                 : task.client().schedules().list(conversation, cursor, limit),

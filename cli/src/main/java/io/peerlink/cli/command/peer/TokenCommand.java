@@ -42,7 +42,7 @@ public final class TokenCommand implements Runnable {
                             names = "--scope",
                             split = ",",
                             paramLabel = "SCOPE",
-                            description = "send, receive, self or manage (default: all that you have)")
+                            description = "send, interact, receive, self or manage (default: all that you have)")
                     @Nullable List<TokenScope> scopes,
             @Option(names = "--ttl", paramLabel = "TIME", description = "validity (default: no expiry)") @Nullable Duration ttl,
             @Option(names = "--label", paramLabel = "TEXT", defaultValue = "", description = "a note for token ls")

@@ -1,15 +1,13 @@
-package io.peerlink.cli.command.peer;
+package io.peerlink.cli.options;
 
 import io.peerlink.cli.output.Printer;
 import io.peerlink.cli.output.Table;
 import io.peerlink.client.Page;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.function.BiFunction;
 import picocli.CommandLine.Option;
 
 /** The options of a command that prints a paged list. It holds one page in memory at a time. */
-final class ListOptions {
+public final class ListOptions {
     private static final int PAGE_SIZE = 100;
 
     @Option(
@@ -22,22 +20,17 @@ final class ListOptions {
     private boolean all;
 
     /** Lays out the entries of one page. */
-    interface Layout<T> {
+    public interface Layout<T> {
         Table of(List<T> items) throws InterruptedException;
     }
 
-    /** Prints pages up to the limit. {@code pages} takes a cursor and a page size. */
-    <T> void print(PeerTask task, BiFunction<String, Integer, CompletableFuture<Page<T>>> pages, Layout<T> layout)
-            throws InterruptedException {
-        print(task.printer(), (cursor, size) -> task.await(pages.apply(cursor, size)), layout);
-    }
-
     /** Reads one page, and blocks until it has arrived. */
-    interface Source<T> {
+    public interface Source<T> {
         Page<T> read(String cursor, int size) throws InterruptedException;
     }
 
-    <T> void print(Printer printer, Source<T> pages, Layout<T> layout) throws InterruptedException {
+    /** Prints pages up to the limit. */
+    public <T> void print(Printer printer, Source<T> pages, Layout<T> layout) throws InterruptedException {
         if (limit < 1) {
             throw new IllegalArgumentException("--limit must be at least 1");
         }
