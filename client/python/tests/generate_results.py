@@ -33,11 +33,13 @@ RESPONSES = {
     "DeadLetterPage": "get /queues/{queue}/dead",
     "GroupPage": "get /groups",
     "InvitationPage": "get /invitations",
+    "ManagedGroupPage": "get /issuers/{issuer}/groups",
     "Me": "get /me",
     "MemberPage": "get /groups/{group}/members",
     "PendingPage": "get /pending",
     "PresenceList": "get /presence",
     "ProfilePage": "get /peers",
+    "PutGroupResult": "put /issuers/{issuer}/groups/{group}",
     "QueuePage": "get /queues",
     "TokenList": "get /tokens",
     "User": "put /issuers/{issuer}/users/{subject}",
@@ -55,6 +57,7 @@ NAMES = {
     "MemberPage.members": "Member",
     "Message": "ListedMessage",
     "PendingPage.messages": "PendingMessage",
+    "PutGroupResult.skipped": "SkippedMember",
 }
 SCALARS = {"string": "str", "integer": "int", "number": "float", "boolean": "bool", "null": "None"}
 

@@ -346,7 +346,7 @@ def test_the_other_calls_reach_their_routes(peer):
     ben.block("ann")
     assert ben.blocked()["blocked"] == [{"peer": "ann"}]
     ben.unblock("ann")
-    ben.revoke_token(ben.create_token(scopes=["send"], ttl=60)["id"], compromised=True)
+    ben.revoke_token(ben.create_token(scopes=["interact"], ttl=60)["id"], compromised=True)
     assert len(ben.tokens()["tokens"]) == 1
     ben.remove_webhook()
     for code, call in (
@@ -361,6 +361,33 @@ def test_the_other_calls_reach_their_routes(peer):
     ):
         with pytest.raises(PeerLinkError, match=code):
             call()
+
+
+def test_a_back_end_suspends_a_user_and_manages_groups(peer):
+    api = peer("shop-api")
+    with Client(URLS, os.environ["OPERATOR_TOKEN"]) as operator:
+        operator.call("PUT", "/peers/shop-api/grant", fields={"issuer": "shop"})
+    name = api.put_user("shop", "u|1")["name"]
+
+    with Client(URLS, os.environ["USER_JWT"]) as user:
+        assert api.put_user("shop", "u|1", suspended=True)["suspended"]
+        with pytest.raises(PeerLinkError, match="SUSPENDED"):
+            user.listen(print)
+        assert not api.put_user("shop", "u|1", suspended=False)["suspended"]
+
+        result = api.put_group("shop", "order-1", members=["u|1", "u|2"], title="Order 1", retention=3600)
+        assert (result["created"], result["added"], result["retention_ms"]) == (True, 1, 3_600_000)
+        assert [each["name"] for each in result["skipped"]] == ["u|2"]
+        assert user.group("order-1")["managed_by"] == "shop"
+
+        user.send("order-1", "first")
+        with pytest.raises(PeerLinkError, match="RATE_LIMITED") as raised:
+            user.send("order-1", "second")
+        assert 30 < raised.value.retry_after <= 60
+
+    api.put_group("shop", "order-2", members=[name])
+    first = api.managed_groups("shop", limit=1)
+    assert [each["group"] for each in api.managed_groups("shop", after=first["cursor"])["groups"]] == ["order-2"]
 
 
 def test_nothing_is_lost_or_doubled_across_a_leader_kill(peer):

@@ -4,6 +4,7 @@ import json
 import pickle
 import socket
 import threading
+import time
 from datetime import UTC, datetime, timedelta
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 
@@ -24,7 +25,7 @@ def router():
     """Starts servers that give their responses in turn and then repeat the last. Returns the URL and the keys seen."""
     servers = []
 
-    def start(*responses, paths=None):
+    def start(*responses, paths=None, retry_after=None):
         keys = []
 
         class Handler(BaseHTTPRequestHandler):
@@ -36,6 +37,8 @@ def router():
                     paths.append(self.path)
                 if status:
                     self.send_response(status)
+                    if retry_after:
+                        self.send_header("Retry-After", retry_after)
                     self.end_headers()
                     self.wfile.write(body.encode())
 
@@ -68,6 +71,36 @@ def test_a_send_keeps_its_key_across_routers(router, refusing):
 
     assert len(third) == 2
     assert set(first) == set(second) == set(third) != {None}
+
+
+def test_a_rate_limited_call_waits_for_retry_after(router):
+    url, keys = router(problem(429, "RATE_LIMITED", True), SENT, retry_after="1")
+
+    with Client(url, "token") as client:
+        start = time.monotonic()
+        client.send("b", "text")
+
+    assert time.monotonic() - start >= 1
+    assert len(keys) == 2
+
+
+@pytest.mark.parametrize("header", ["40", "Fri, 01 Jan 2100 00:00:00 GMT"])
+def test_a_wait_beyond_the_timeout_is_left_to_the_caller(router, header):
+    url, keys = router((429, "<html>Too Many Requests</html>"), retry_after=header)
+
+    with Client(url, "token") as client, pytest.raises(PeerLinkError, match="RATE_LIMITED") as raised:
+        client.send("b", "text")
+
+    assert pickle.loads(pickle.dumps(raised.value)).retry_after >= 40
+    assert len(keys) == 1
+
+
+def test_retry_after_does_not_delay_a_failover(router):
+    follower, _ = router(problem(503, "NOT_LEADER", True), retry_after="40")
+    leader, _ = router(SENT)
+
+    with Client([follower, leader], "token") as client:
+        assert client.send("b", "text").id == "a~b/1"
 
 
 @pytest.mark.parametrize("later", [problem(503, "NOT_LEADER", True), problem(401, "BAD_TOKEN", False)])

@@ -1,4 +1,4 @@
-"""The calls for a peer's own lists, profile, tokens and webhook, and those of a back end."""
+"""The calls for a peer's own lists, profile, tokens and webhook."""
 
 from typing import Literal
 
@@ -132,29 +132,3 @@ class AccountCalls:
     async def remove_webhook(self, *, issuer: str | None = None) -> None:
         """Removes the webhook."""
         await self._transport.request("DELETE", _webhook(issuer), repeatable=True)
-
-    async def put_user(
-        self, issuer: str, subject: str, *, display_name: str | None = None, listed: bool | None = None
-    ) -> results.User:
-        """Creates a user, as the issuer's back end, and returns its `name`."""
-        return await self._transport.typed(
-            results.User,
-            "PUT",
-            f"/issuers/{segment(issuer)}/users/{segment(subject)}",
-            fields={"display_name": display_name, "listed": listed},
-            repeatable=True,
-        )
-
-    async def erase_user(self, issuer: str, subject: str) -> None:
-        """Erases a user permanently, as the issuer's back end."""
-        await self._transport.request("DELETE", f"/issuers/{segment(issuer)}/users/{segment(subject)}", repeatable=True)
-
-    async def add_members(self, group: str, names: list[str], *, role: str | None = None) -> results.AddedMembers:
-        """Adds up to 1,000 users to a group, as their back end."""
-        return await self._transport.typed(
-            results.AddedMembers,
-            "POST",
-            f"/groups/{segment(group)}/members",
-            fields={"names": names, "role": role},
-            repeatable=True,
-        )

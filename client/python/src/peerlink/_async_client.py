@@ -9,6 +9,7 @@ from typing import Self
 from urllib.parse import urlsplit
 
 from ._account import AccountCalls
+from ._back_end import BackEndCalls
 from ._chat import ChatCalls
 from ._consumer import LOG, Consumer, StopSignal
 from ._durations import Duration, seconds
@@ -21,7 +22,7 @@ from ._types import Job, Json, Message
 from ._worker import Worker
 
 
-class AsyncClient(MessageCalls, ChatCalls, GroupCalls, AccountCalls):
+class AsyncClient(MessageCalls, ChatCalls, GroupCalls, AccountCalls, BackEndCalls):
     """A peer's connection to the routers' web ports. It belongs to one event loop. A duration is seconds or a timedelta.
 
     `token` is an API token, a JWT, or a function that returns the current one; the client calls it for every request, on any

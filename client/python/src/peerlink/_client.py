@@ -179,3 +179,5 @@ class Client:
     put_user = _blocking(AsyncClient.put_user)
     erase_user = _blocking(AsyncClient.erase_user)
     add_members = _blocking(AsyncClient.add_members)
+    put_group = _blocking(AsyncClient.put_group)
+    managed_groups = _blocking(AsyncClient.managed_groups)

@@ -78,5 +78,6 @@ class Consumer:
                 if self.stop.is_set() or not (error.retryable or (self.renews_token and error.code == "BAD_TOKEN")):
                     raise
                 LOG.warning("retrying after %s", error)
-            await self.stop.interrupt(asyncio.sleep(backoff(failures, 5)))
+                delay = max(backoff(failures, 5), error.retry_after or 0)
+            await self.stop.interrupt(asyncio.sleep(delay))
             failures += 1

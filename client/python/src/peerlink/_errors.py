@@ -8,6 +8,9 @@ from ._types import Json
 class PeerLinkError(Exception):
     """A request failed. `code` is an error code from the manual, and `problem` is the router's whole response."""
 
+    retry_after: float | None = None
+    """With RATE_LIMITED: the seconds to wait before the next attempt, if the response gave them."""
+
     def __init__(self, code: str, message: str, hint: str = "", retryable: bool = False, problem: Json | None = None) -> None:
         # Exception keeps all arguments, so that task queues can pickle the error.
         super().__init__(code, message, hint, retryable, problem)

@@ -18,7 +18,7 @@ def _retention(value: Retention | None) -> str | None:
     return "default" if value == "default" else duration(value)
 
 
-def _group_settings(
+def group_settings(
     private: bool | None, history: str | None, announcements: bool | None, title: str | None, retention: Retention | None
 ) -> Json:
     return {
@@ -59,7 +59,7 @@ class GroupCalls:
         retention: Retention | None = None,
     ) -> None:
         """Creates a group with this peer as its owner. Fails with GROUP_EXISTS."""
-        settings = _group_settings(private, history, announcements, title, retention)
+        settings = group_settings(private, history, announcements, title, retention)
         await self._transport.request("POST", "/groups", fields={"name": name, **settings})
 
     async def ensure_group(
@@ -73,7 +73,7 @@ class GroupCalls:
         retention: Retention | None = None,
     ) -> None:
         """Creates the group, or joins it if it exists. An existing group keeps its settings."""
-        await self._ensure("/groups", name, _group_settings(private, history, announcements, title, retention))
+        await self._ensure("/groups", name, group_settings(private, history, announcements, title, retention))
 
     async def create_queue(
         self,
@@ -146,7 +146,7 @@ class GroupCalls:
         retention: Retention | None = None,
     ) -> results.Group:
         """Changes the given settings."""
-        settings = _group_settings(private, history, announcements, title, retention)
+        settings = group_settings(private, history, announcements, title, retention)
         return await self._transport.typed(results.Group, "PATCH", f"/groups/{segment(name)}", fields=settings, repeatable=True)
 
     async def delete(self, name: str) -> None:

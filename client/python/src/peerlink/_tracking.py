@@ -53,4 +53,5 @@ async def _poll(pages: StatusPages, goal: str, peer: str | None) -> Recipient | 
     except PeerLinkError as error:
         if not error.retryable:
             raise
+        await asyncio.sleep(error.retry_after or 0)
         return None

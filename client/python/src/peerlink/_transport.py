@@ -7,6 +7,7 @@ import ssl
 import time
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass
+from email.utils import mktime_tz, parsedate_tz
 from typing import Any, TypeVar, cast
 from urllib.parse import quote
 
@@ -103,7 +104,7 @@ class Transport:
                 unknown = failure
             if failure.retryable and failure.problem.get("status") != 429:
                 self.current = (router + 1) % len(self.settings.urls)
-            delay = backoff(failures // len(self.settings.urls), 2)
+            delay = max(backoff(failures // len(self.settings.urls), 2), failure.retry_after or 0)
             if not failure.retryable or (unknown and not repeatable) or time.monotonic() + delay >= deadline:
                 # A refusal of the credential says nothing about an earlier attempt.
                 if unknown and (failure.retryable or failure.problem.get("status") in (401, 403)):
@@ -170,9 +171,28 @@ def _result(response: httpx.Response) -> Json:
         document = None
     if isinstance(document, dict) and response.is_success:
         return document
+    error = _error(status, document)
+    # Other errors also have the header, but another router may serve the request at once.
+    if error.code == "RATE_LIMITED":
+        error.retry_after = _retry_after(response.headers.get("Retry-After", ""))
+    raise error
+
+
+def _retry_after(header: str) -> float | None:
+    """Returns the seconds of a Retry-After header. A router sends seconds, and a proxy may send a date."""
+    if header.isdecimal():
+        return float(header)
+    date = parsedate_tz(header)
+    try:
+        return None if date is None else max(mktime_tz(date) - time.time(), 0)
+    except (ValueError, OverflowError):
+        return None
+
+
+def _error(status: int, document: object) -> PeerLinkError:
     if isinstance(document, dict) and "code" in document and "retryable" in document:
-        raise PeerLinkError(document["code"], document["detail"], document["hint"], document["retryable"], document)
+        return PeerLinkError(document["code"], document["detail"], document["hint"], document["retryable"], document)
     # A proxy that responds with 5xx may have passed the request on.
     code = "OUTCOME_UNKNOWN" if status >= 500 else "RATE_LIMITED" if status == 429 else "UNEXPECTED_RESPONSE"
     message = f"HTTP {status} from a server that is not a router"
-    raise PeerLinkError(code, message, "check the URL and the proxy", code != "UNEXPECTED_RESPONSE", {"status": status})
+    return PeerLinkError(code, message, "check the URL and the proxy", code != "UNEXPECTED_RESPONSE", {"status": status})

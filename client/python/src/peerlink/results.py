@@ -261,6 +261,12 @@ class InvitationPage(TypedDict):
     more: bool
 
 
+class ManagedGroupPage(TypedDict):
+    groups: list[Group]
+    more: bool
+    cursor: NotRequired[str]
+
+
 class Me(TypedDict):
     name: str
     scopes: list[Literal["send", "receive", "manage", "self", "interact"]]
@@ -311,6 +317,22 @@ class ProfilePage(TypedDict):
     peers: list[Profile]
     more: bool
     cursor: NotRequired[str]
+
+
+class PutGroupResult(TypedDict):
+    group: str
+    private: bool
+    history: Literal["joined", "shared"]
+    announcements: bool
+    members: int
+    role: Literal["reader", "member", "admin", "owner"] | None
+    visible_after: int
+    title: NotRequired[str]
+    retention_ms: NotRequired[int]
+    managed_by: NotRequired[str | None]
+    created: bool
+    added: int
+    skipped: list[SkippedMember]
 
 
 class Queue(TypedDict):

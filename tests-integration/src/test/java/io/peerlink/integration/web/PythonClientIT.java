@@ -4,8 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.peerlink.cli.local.LocalRouter;
+import io.peerlink.client.admin.OperatorToken;
+import io.peerlink.client.identity.Identity;
 import io.peerlink.integration.support.Distribution;
 import io.peerlink.integration.support.TestCluster;
+import io.peerlink.integration.support.TestIssuer;
 import io.peerlink.integration.support.Tools;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -23,9 +26,15 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("parallel")
 final class PythonClientIT {
     private static final Duration TIMEOUT = Duration.ofMinutes(5);
+    private static final Identity OPERATOR = Identity.generate("olive");
+    private static final TestIssuer SHOP = new TestIssuer("shop");
 
     @RegisterExtension
-    static final TestCluster CLUSTER = TestCluster.ofThree().withWeb().with("tick = 200ms");
+    static final TestCluster CLUSTER = TestCluster.ofThree()
+            .withWeb()
+            .operatedBy(OPERATOR)
+            .with(SHOP.config("sends-per-minute = 1"))
+            .with("tick = 200ms");
 
     @TempDir
     private Path directory;
@@ -66,6 +75,12 @@ final class PythonClientIT {
                 .redirectOutput(directory.resolve("output").toFile());
         builder.environment().put("PYTHONPATH", directory.resolve("installed").toString());
         builder.environment().put("no_proxy", "*");
+        builder.environment().put("USER_JWT", SHOP.valid("u|1"));
+        builder.environment()
+                .put(
+                        "OPERATOR_TOKEN",
+                        OperatorToken.create(OPERATOR, "peerlink-local", Duration.ofHours(1))
+                                .secret());
         // The leader comes first, so that the clients lose their own router too.
         LocalRouter leader = CLUSTER.leader();
         builder.environment()

@@ -1,0 +1,77 @@
+"""The calls of a JWT issuer's back end."""
+
+from typing import Literal
+
+from . import results
+from ._groups import Retention, group_settings
+from ._transport import Transport, segment
+
+
+class BackEndCalls:
+    _transport: Transport
+
+    async def put_user(
+        self,
+        issuer: str,
+        subject: str,
+        *,
+        display_name: str | None = None,
+        listed: bool | None = None,
+        suspended: bool | None = None,
+    ) -> results.User:
+        """Creates a user, as the issuer's back end, and returns its `name`.
+
+        `suspended` suspends or restores the user. It leaves the profile as it is, and None leaves the suspension as it is.
+        """
+        return await self._transport.typed(
+            results.User,
+            "PUT",
+            f"/issuers/{segment(issuer)}/users/{segment(subject)}",
+            fields={"display_name": display_name, "listed": listed, "suspended": suspended},
+            repeatable=True,
+        )
+
+    async def erase_user(self, issuer: str, subject: str) -> None:
+        """Erases a user permanently, as the issuer's back end."""
+        await self._transport.request("DELETE", f"/issuers/{segment(issuer)}/users/{segment(subject)}", repeatable=True)
+
+    async def add_members(self, group: str, names: list[str], *, role: str | None = None) -> results.AddedMembers:
+        """Adds up to 1,000 users to a group, as their back end."""
+        return await self._transport.typed(
+            results.AddedMembers,
+            "POST",
+            f"/groups/{segment(group)}/members",
+            fields={"names": names, "role": role},
+            repeatable=True,
+        )
+
+    async def put_group(
+        self,
+        issuer: str,
+        name: str,
+        *,
+        members: list[str] | None = None,
+        history: Literal["joined", "shared"] = "joined",
+        announcements: bool = False,
+        title: str | None = None,
+        retention: Retention | None = None,
+    ) -> results.PutGroupResult:
+        """Creates a private group unless the issuer already manages it, and adds up to 1,000 users by subject or peer name.
+
+        The settings apply only to a new group. The back end is not a member, but has an owner's rights in the calls for groups.
+        """
+        return await self._transport.typed(
+            results.PutGroupResult,
+            "PUT",
+            f"/issuers/{segment(issuer)}/groups/{segment(name)}",
+            fields={"members": members, **group_settings(None, history, announcements, title, retention)},
+            repeatable=True,
+        )
+
+    async def managed_groups(
+        self, issuer: str, *, after: str | None = None, limit: int | None = None
+    ) -> results.ManagedGroupPage:
+        """Lists the issuer's managed groups by name. `after` takes the `cursor` of the previous page."""
+        return await self._transport.typed(
+            results.ManagedGroupPage, "GET", f"/issuers/{segment(issuer)}/groups", query={"after": after, "limit": limit}
+        )
