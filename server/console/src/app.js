@@ -4,6 +4,7 @@ import { ChatView } from "./chat/chat-view.js";
 import { ClusterView } from "./cluster/cluster-view.js";
 import { ClusterMonitor } from "./cluster/monitor.js";
 import { ClusterPulse } from "./cluster/pulse.js";
+import { GroupsView } from "./groups/groups-view.js";
 import { useStore } from "./lib/hooks.js";
 import { useRoute } from "./lib/route.js";
 import { toggleTheme } from "./lib/theme.js";
@@ -16,7 +17,7 @@ import { Toasts } from "./ui/toasts.js";
 
 /** @import { Site } from "./site.js" */
 
-const VIEWS = { chat: "Chat", cluster: "Cluster", trace: "Trace", queues: "Queues", peers: "Peers" };
+const VIEWS = { chat: "Chat", cluster: "Cluster", trace: "Trace", queues: "Queues", groups: "Groups", peers: "Peers" };
 
 /**
  * The navigation and the current view. The chat session and the cluster monitor keep running when the view changes.
@@ -37,6 +38,7 @@ export function App({ site }) {
     cluster: () => restricted(html`<${ClusterView} operator=${operator} monitor=${monitor} />`),
     trace: () => html`<${TraceView} operator=${operator} session=${accounts.session} id=${path.join("/")} />`,
     queues: () => restricted(html`<${QueuesView} operator=${operator} session=${accounts.session} name=${path[0]} />`),
+    groups: () => restricted(html`<${GroupsView} operator=${operator} />`),
     peers: () => restricted(html`<${PeersView} operator=${operator} />`),
   }[view]();
 

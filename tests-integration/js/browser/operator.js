@@ -1,8 +1,9 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { HttpApi } from "../../../client/js/src/index.js";
 import {
   assertAccessible, button, click, conversation, dialog, eventually, message, newToken, open, openAsOperator, operatorToken, program, register, signIn,
-  texts, view,
+  texts, urls, view,
 } from "./support.js";
 
 const MARKUP = `<img src=x onerror=alert(1)><script>alert(2)</script><b id="injected">&amp;</b>`;
@@ -152,7 +153,7 @@ test("a peer cannot open the operator views, but traces its own message", async 
   await signIn(page, token);
   await conversation(page, "other").waitFor();
 
-  for (const name of ["Cluster", "Queues", "Peers"]) {
+  for (const name of ["Cluster", "Queues", "Groups", "Peers"]) {
     await view(page, name);
     await page.getByText("This view is for operators").waitFor();
   }
@@ -328,6 +329,70 @@ test("a read-only operator sees the cluster and its queues, but no button that c
   await view(page, "Peers");
   await page.getByRole("heading", { name: "Invites", exact: true }).waitFor();
   assert.equal(await button(page, "Create invite").count(), 0);
+});
+
+test("an operator suspends a user and runs a managed group at phone width, and a read-only operator only looks", async (t) => {
+  const api = new HttpApi({ url: urls, token: operatorToken });
+  const { name } = await api.request("PUT", "/v1/issuers/shop/users/u%7C1", { json: { display_name: "<b>Ann</b>" } });
+  await api.request("PUT", "/v1/issuers/shop/users/seller", { json: {} });
+  const viewport = { width: 375, height: 700 };
+  const page = await openAsOperator(t, { viewport });
+  const assertFits = async (shown) => {
+    await assertAccessible(shown);
+    const wide = (all) => all.filter((each) => each.scrollWidth > each.clientWidth).map((each) => each.localName);
+    assert.deepEqual(await shown.locator("nav, main, dialog[open]").evaluateAll(wide), []);
+  };
+
+  await view(page, "Peers");
+  await page.getByLabel("Filter by name").fill("seller");
+  await click(page, "Manage seller");
+  await click(dialog(page), "Suspend");
+  await click(page.getByRole("dialog", { name: "Suspend seller?" }), "Suspend");
+  const suspended = page.locator(".pill", { hasText: "Suspended" });
+  await suspended.waitFor();
+  await assertFits(page);
+  await click(dialog(page), "Restore");
+  await suspended.waitFor({ state: "detached" });
+  await page.keyboard.press("Escape");
+
+  await view(page, "Groups");
+  await click(page, "Create group");
+  await page.getByLabel("Issuer", { exact: true }).fill("shop");
+  await page.getByLabel("Group name").fill("order-1");
+  await page.getByLabel("Title").fill(MARKUP);
+  await page.getByLabel("Users").fill("u|1\nnobody");
+  await click(dialog(page), "Create");
+  await dialog(page).getByText("1 user could not be added: nobody").waitFor();
+  await assertFits(page);
+  await page.keyboard.press("Escape");
+  await page.getByLabel("Filter by issuer").fill("sho");
+  await page.getByText("No groups match").waitFor();
+  await page.getByLabel("Filter by issuer").fill("shop");
+  await page.getByRole("row", { name: "order-1" }).getByText(MARKUP).waitFor();
+  await assertFits(page);
+
+  await click(page, "Manage order-1");
+  await page.getByLabel("Users").fill("seller");
+  const members = (shown) => shown.getByRole("list", { name: "Members" }).locator("b").allTextContents();
+  await eventually(() => members(page), [name]);
+  await click(dialog(page), "Add");
+  await eventually(() => members(page), ["seller", name]);
+  await assertFits(page);
+  await click(page, "Remove seller");
+  await click(dialog(page), "Remove");
+  await eventually(() => members(page), [name]);
+
+  const viewer = await open(t, { path: `#operator=${process.env.READ_ONLY_TOKEN}`, viewport });
+  await viewer.getByRole("navigation").getByText("Read-only").waitFor();
+  await view(viewer, "Groups");
+  await click(viewer, "Manage order-1");
+  await eventually(() => members(viewer), [name]);
+  assert.equal(await viewer.getByRole("button", { name: /Create|Add|Remove|Delete/ }).count(), 0);
+  await assertFits(viewer);
+
+  await click(page, "Delete group");
+  await click(page.getByRole("dialog", { name: "Delete order-1?" }), "Delete group");
+  await page.getByText("No groups match").waitFor();
 });
 
 test("a scheduled job is listed and removed", async (t) => {

@@ -6,11 +6,16 @@ import { Secret } from "../ui/forms.js";
 import { polled } from "../ui/states.js";
 import { TokenList } from "../ui/token-list.js";
 import { EraseDialog } from "./erase-dialog.js";
+import { Suspension } from "./suspension.js";
 
 const PENDING_SHOWN = 5;
 
-/** @param {{operator: import("../operator.js").Operator, name: string, onLocked: () => void, onErased: () => void, onClose: () => void}} props */
-export function PeerDialog({ operator, name, onLocked, onErased, onClose }) {
+/**
+ * @param {{operator: import("../operator.js").Operator, peer: import("./peers-view.js").Peer, onLocked: () => void, onSuspension: () => void,
+ *     onErased: () => void, onClose: () => void}} props
+ */
+export function PeerDialog({ operator, peer, onLocked, onSuspension, onErased, onClose }) {
+  const { name } = peer;
   const [code, setCode] = useState("");
   const [erasing, setErasing] = useState(false);
   const path = `/v1/cluster/peers/${name}`;
@@ -38,6 +43,7 @@ export function PeerDialog({ operator, name, onLocked, onErased, onClose }) {
       <h3 class="divided">API tokens</h3>
       <p class="muted">Revoking a token also pauses its webhooks and fails its schedules.</p>
       ${polled(tokens, (page) => html`<${TokenList} tokens=${page.tokens} revoke=${revoke} />`)}
+      ${peer.credential === "issuer" && html`<${Suspension} operator=${operator} peer=${peer} onChanged=${onSuspension} />`}
       <h3 class="divided">Lost or stolen credentials</h3>
       ${code
         ? html`<${Secret} label=${`${name} is locked. This code recovers the name.`} value=${code} />`

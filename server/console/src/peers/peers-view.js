@@ -14,8 +14,8 @@ import { Webhooks } from "./webhooks.js";
 
 /**
  * An entry of `GET /v1/cluster/peers`.
- * @typedef {{name: string, credential: "key" | "token" | "issuer", issuer?: string | null, locked: boolean, online: boolean,
- *     last_seen: string | null, backlog: number, backlog_capped: boolean}} Peer
+ * @typedef {{name: string, credential: "key" | "token" | "issuer", issuer?: string | null, locked: boolean, suspended?: boolean,
+ *     online: boolean, last_seen: string | null, backlog: number, backlog_capped: boolean}} Peer
  */
 
 const POLL_MS = 2_000;
@@ -28,7 +28,7 @@ export function PeersView({ operator }) {
   const pages = usePages();
   const [text, setText] = useState("");
   const [only, setOnly] = useState("");
-  const [managed, setManaged] = useState("");
+  const [managed, setManaged] = useState(/** @type {Peer | undefined} */ (undefined));
   const [locks, setLocks] = useState(0);
   const prefix = useSettled(text.trim().toLowerCase());
   const query = { prefix: prefix || undefined, only: only || undefined, after: pages.after, limit: PAGE };
@@ -39,10 +39,10 @@ export function PeersView({ operator }) {
     operator.erasures.value = [...new Set([name, ...erased])].slice(0, ERASURES_MAX);
     setErased(operator.erasures.value);
   };
-  const onErased = () => {
-    toast(`The erasure of ${managed} has started.`);
-    follow(managed);
-    setManaged("");
+  const onErased = (/** @type {string} */ name) => {
+    toast(`The erasure of ${name} has started.`);
+    follow(name);
+    setManaged(undefined);
     peers.reload();
   };
 
@@ -59,7 +59,7 @@ export function PeersView({ operator }) {
     {
       title: "Actions",
       kind: "actions",
-      cell: ({ name }) => html`<button class="button small" aria-label=${`Manage ${name}`} onClick=${() => setManaged(name)}>Manage</button>`,
+      cell: (peer) => html`<button class="button small" aria-label=${`Manage ${peer.name}`} onClick=${() => setManaged(peer)}>Manage</button>`,
     },
   ];
   const filter = (/** @type {(value: string) => void} */ set, /** @type {string} */ value) => {
@@ -91,16 +91,17 @@ export function PeersView({ operator }) {
       <${Webhooks} operator=${operator} />
       ${managed &&
       html`
-        <${PeerDialog} operator=${operator} name=${managed} onLocked=${() => setLocks(locks + 1)} onErased=${onErased}
-          onClose=${() => setManaged("")} />
+        <${PeerDialog} operator=${operator} peer=${managed} onLocked=${() => setLocks(locks + 1)} onSuspension=${peers.reload}
+          onErased=${() => onErased(managed.name)} onClose=${() => setManaged(undefined)} />
       `}
     </div>
   `;
 }
 
 /** @param {Peer} peer */
-function stateOf({ locked, online, last_seen }) {
+function stateOf({ locked, suspended, online, last_seen }) {
   if (locked) return html`<span class="pill bad">Locked</span>`;
+  if (suspended) return html`<span class="pill bad">Suspended</span>`;
   if (online) return html`<span class="pill good">Online</span>`;
   return html`<span class="muted">${last_seen ? `Last seen ${ago(last_seen)}` : "Offline"}</span>`;
 }

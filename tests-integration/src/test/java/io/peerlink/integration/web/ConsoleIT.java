@@ -9,6 +9,7 @@ import io.peerlink.client.admin.OperatorToken;
 import io.peerlink.client.identity.Identity;
 import io.peerlink.integration.support.NodeTests;
 import io.peerlink.integration.support.TestCluster;
+import io.peerlink.integration.support.TestIssuer;
 import io.peerlink.integration.support.Tools;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -38,6 +39,7 @@ final class ConsoleIT {
     static final TestCluster CLUSTER = TestCluster.ofThree()
             .withWeb()
             .operatedBy(OPERATOR)
+            .with(new TestIssuer("shop").config())
             .with("access { " + OperatorEntry.of(VIEWER, true) + " }")
             .with("limits.registrations-per-second = 10000\nwebhooks.allow = [\"" + WEBHOOK_ORIGIN + "\"]");
 
