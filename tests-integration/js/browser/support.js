@@ -18,7 +18,7 @@ after(() => browser.close());
  * Opens the console in a new browser profile. The test fails if the browser's console shows an error, other than a failed request that
  * matches `expected`.
  */
-export async function open(t, { url = urls[0], path = "", expected = /$^/, ...profile } = {}) {
+export async function open(t, { url = urls[0], path = "", expected = /$^/, failOnWarnings = false, ...profile } = {}) {
   const context = await browser.newContext({ locale: "en-US", viewport: { width: 1280, height: 800 }, ...profile });
   context.setDefaultTimeout(PATIENCE_MS);
   const errors = [];
@@ -28,6 +28,7 @@ export async function open(t, { url = urls[0], path = "", expected = /$^/, ...pr
     const line = `${message.text()} ${message.location().url}`;
     const network = /^(Failed to load resource|WebSocket connection to)/.test(line);
     // Any router answers with 503 during an election, which a busy machine can cause at any time. 410 tells a timeline to reload.
+    if (failOnWarnings && message.type() === "warning" && !network) errors.push(line);
     if (message.type() === "error" && !(network && (expected.test(line) || /status of (503|410)/.test(line)))) errors.push(line);
   });
   t.after(async () => {

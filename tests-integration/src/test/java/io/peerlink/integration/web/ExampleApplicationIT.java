@@ -6,18 +6,17 @@ import static org.awaitility.Awaitility.await;
 import io.peerlink.cli.local.LocalRouter;
 import io.peerlink.integration.support.CommandResult;
 import io.peerlink.integration.support.Distribution;
+import io.peerlink.integration.support.SecretFiles;
 import io.peerlink.integration.support.TestCluster;
 import io.peerlink.integration.support.Tools;
 import io.peerlink.integration.support.web.WebClient;
 import io.peerlink.net.LocalPorts;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
@@ -30,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("long")
 final class ExampleApplicationIT {
     private static final Path PACKAGE = Distribution.checkout().resolve("client/js");
-    private static final Path SECRET_FILE = writeSecret();
+    private static final Path SECRET_FILE = SecretFiles.create();
     private static final int WEBHOOK_PORT = LocalPorts.reserve();
     private static final String SCHEDULED = "reminder scheduled";
     private static final String PUSHED = "push to Cleo: 1 new from shop-server";
@@ -128,16 +127,5 @@ final class ExampleApplicationIT {
         environment.put("JWT_SECRET_FILE", SECRET_FILE.toString());
         environment.put("WEBHOOK_PORT", String.valueOf(WEBHOOK_PORT));
         return node.start();
-    }
-
-    /** Only its owner can read a temporary file, as routers require. */
-    private static Path writeSecret() {
-        try {
-            Path file = Files.createTempFile("peerlink-example", ".secret");
-            file.toFile().deleteOnExit();
-            return Files.writeString(file, UUID.randomUUID() + "\n");
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 }

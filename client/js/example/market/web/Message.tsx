@@ -1,0 +1,48 @@
+import type { Timeline, TimelineItem, TimelineMessage } from "peerlink";
+
+const EMOJI = ["👍", "🎉"];
+
+interface Props {
+  item: TimelineItem;
+  timeline: Timeline;
+  own: boolean;
+  onEdit: (message: TimelineMessage) => void;
+}
+
+function stateOf(item: TimelineItem): string {
+  if (item.pending) return item.error ? "Not sent" : "Sending…";
+  if (item.changing) return "Saving…";
+  if (item.states?.READ) return "Read";
+  if (item.states?.DELIVERED) return "Delivered";
+  return item.states && !item.states.SENT ? "Not delivered" : "Sent";
+}
+
+export function Message({ item, timeline, own, onEdit }: Props) {
+  if (item.headers.kind === "notice") return <li className="notice">{item.text}</li>;
+  const message = item.pending ? undefined : item;
+  if (message?.retracted) return <li className="notice">Message deleted</li>;
+  const time = item.sentAt.toLocaleTimeString([], { timeStyle: "short" });
+
+  return (
+    <li className={own ? "message own" : "message"}>
+      <p>{item.text}</p>
+      <footer>
+        <small>{[time, message?.editedAt && "Edited", own && stateOf(item)].filter(Boolean).join(" · ")}</small>
+        {message && EMOJI.map((emoji) => <Reaction key={emoji} emoji={emoji} message={message} timeline={timeline} />)}
+        {message && own && <button onClick={() => onEdit(message)}>Edit</button>}
+        {message && own && <button onClick={() => void timeline.retract(message.id)}>Delete</button>}
+      </footer>
+      {item.error && (
+        <div role="alert">
+          {item.error.message} <button onClick={() => timeline.discard(item.key)}>Discard</button>
+        </div>
+      )}
+    </li>
+  );
+}
+
+function Reaction({ emoji, message, timeline }: { emoji: string; message: TimelineMessage; timeline: Timeline }) {
+  const { count, mine = false } = message.reactions.find(({ key }) => key === emoji) ?? {};
+  const toggle = () => void (mine ? timeline.unreact(message.id, emoji) : timeline.react(message.id, emoji));
+  return <button className={count ? "used" : "unused"} aria-pressed={mine} onClick={toggle}>{emoji} {count}</button>;
+}
