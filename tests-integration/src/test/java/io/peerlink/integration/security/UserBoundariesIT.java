@@ -13,6 +13,7 @@ import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -51,7 +52,7 @@ final class UserBoundariesIT {
 
     @RegisterExtension
     static final InProcessRouter ROUTER = InProcessRouter.own(SETTINGS.keySet().stream()
-            .map(name -> ISSUERS.get(name).config(SETTINGS.get(name)))
+            .map(name -> Objects.requireNonNull(ISSUERS.get(name)).config(Objects.requireNonNull(SETTINGS.get(name))))
             .toArray(String[]::new));
 
     private static final Map<String, Application> APPLICATIONS = new HashMap<>();
@@ -69,8 +70,8 @@ final class UserBoundariesIT {
             Application app = new Application(
                     issuer,
                     web.register(issuer + "-api"),
-                    web.as(ISSUERS.get(issuer).valid("42")),
-                    web.as(ISSUERS.get(issuer).valid("7")));
+                    web.as(Objects.requireNonNull(ISSUERS.get(issuer)).valid("42")),
+                    web.as(Objects.requireNonNull(ISSUERS.get(issuer)).valid("7")));
             web.put("/v1/peers/" + issuer + "-api/grant", "{'issuer':'" + issuer + "'}")
                     .expect(204);
             String secret = app.secret();
@@ -189,7 +190,7 @@ final class UserBoundariesIT {
     /** Returns the fields whose text, written by the user 42, the user 7 or the back end can read. */
     private Set<String> textsThatOthersRead(String issuer, String scopes) {
         Application app = Application.of(issuer);
-        String writer = ISSUERS.get(issuer).scoped("42", scopes);
+        String writer = Objects.requireNonNull(ISSUERS.get(issuer)).scoped("42", scopes);
         // The writer has a message of its own to edit. The application sent it.
         app.backEnd()
                 .put("/v1/issuers/" + issuer + "/groups/" + issuer + "-relayed", "{'members':['42','7']}")
