@@ -205,8 +205,9 @@ export class Timeline {
 
   /** Marks the messages up to the newest shown one as read, as soon as they are confirmed. A repeated call costs nothing. */
   markRead() {
-    const { entries } = this.#window;
-    const { message } = entries.filter((entry) => entry.message.sender !== this.#host.self).at(-1) ?? entries[0] ?? {};
+    const { entries, hasOlder } = this.#window;
+    // This peer's own message needs a mark only for the sake of earlier ones.
+    const message = (entries.filter((entry) => entry.message.sender !== this.#host.self).at(-1) ?? (hasOlder ? entries[0] : undefined))?.message;
     if (message && !this.#closed) this.#host.readMarks.see(message.conversation, message.sequence);
   }
 
