@@ -59,12 +59,15 @@ test("a read mark waits for a message that the history showed first, and is not 
   assert.deepEqual(marks(cluster), ["read 1", "confirm 2", "read 1"]);
 });
 
-test("a read mark outlasts an outage", async (t) => {
-  const { cluster, timeline, read } = await open(t, { client: { requestTimeoutMs: 100, reconnectMaxMs: 5 } });
+test("a read mark clears the count offline, and outlasts the outage", async (t) => {
+  const { cluster, client, timeline, read, refresh } = await open(t, { client: { requestTimeoutMs: 100, reconnectMaxMs: 5 } });
+  const list = client.conversationList();
   await read(page([stored(1, "shown")]));
+  await refresh(list, [listing([listed("bob", 1)])]);
   cluster.upgrades = false;
   cluster.socket.onclose();
   timeline.markRead();
+  assert.deepEqual(counts(list), ["bob 0"]);
   await sleep(150);
   cluster.upgrades = true;
 
