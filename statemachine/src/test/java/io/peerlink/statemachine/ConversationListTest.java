@@ -152,6 +152,23 @@ final class ConversationListTest {
         assertThat(scenario.machine.storeOperations().gets()).isLessThan(200);
     }
 
+    @Test
+    void aBurstOfNewConversationsKeepsTheFirstPageCheap() {
+        scenario.peers("alice");
+        List<String> peers =
+                IntStream.range(0, 1_000).mapToObj(peer -> "p" + peer).toList();
+        scenario.apply(peers.stream()
+                .map(peer -> Commands.register(peer, Commands.key(peer)))
+                .toArray(Command[]::new));
+        scenario.execute(
+                "alice",
+                peers.stream().map(peer -> Commands.send(peer, "news", TTL_MS)).toArray(Request[]::new));
+        scenario.restart();
+
+        assertThat(page("alice", 20).conversations()).hasSize(20);
+        assertThat(scenario.machine.storeOperations().gets()).isLessThan(300);
+    }
+
     private List<String> idsAfter(ChatView.ListPosition start, int pageSize) {
         List<String> ids = new ArrayList<>();
         for (Optional<ChatView.ListPosition> next = Optional.of(start); next.isPresent(); ) {

@@ -74,6 +74,8 @@ final class LoneMessageCostTest {
         String[] peers = IntStream.range(0, 300).mapToObj(peer -> "p" + peer).toArray(String[]::new);
         Request[] sends = Stream.of(peers).map(peer -> send(peer, "news", LONG)).toArray(Request[]::new);
         scenario.peers(peers).peers("alice").execute("alice", sends);
+        // The second round gathers the conversations in one bucket of the sender's list.
+        scenario.execute("alice", sends);
 
         assertThat(rowsWritten(scenario, () -> scenario.execute("alice", sends)))
                 .filteredOn(rows -> !rows.startsWith("APPLIED"))

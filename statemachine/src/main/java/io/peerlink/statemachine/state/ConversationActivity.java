@@ -75,15 +75,24 @@ final class ConversationActivity {
     /** Moves the conversation to the front of both lists if it has new messages, and sets the record's fields. */
     void store(Transaction transaction, Inboxes inboxes, EntryState.Entry entry, ConversationRecord.Builder record) {
         if (hasNewMessages && Conversations.isDirect(conversation)) {
-            boolean shared = entry.reached(Formats.VERSION_0_4);
-            activeIndex = shared ? entry.position().index() : 0;
+            activeIndex = entry.reached(Formats.VERSION_0_4) ? entry.position().index() : 0;
             List<String> sides = Conversations.sides(conversation);
             firstPosition = ConversationLists.moveToFront(
-                    transaction, inboxes.of(sides.get(0)), conversation, firstPosition, activeAtMs, shared);
+                    transaction,
+                    inboxes.of(sides.get(0)),
+                    conversation,
+                    firstPosition,
+                    activeAtMs,
+                    entry.clusterFormat());
             secondPosition = sides.get(0).equals(sides.get(1))
                     ? firstPosition
                     : ConversationLists.moveToFront(
-                            transaction, inboxes.of(sides.get(1)), conversation, secondPosition, activeAtMs, shared);
+                            transaction,
+                            inboxes.of(sides.get(1)),
+                            conversation,
+                            secondPosition,
+                            activeAtMs,
+                            entry.clusterFormat());
         }
         if (listedByMembers) {
             activeIndex = entry.position().index();

@@ -1,6 +1,7 @@
 package io.peerlink.statemachine.state;
 
 import com.google.protobuf.Empty;
+import io.peerlink.statemachine.Formats;
 import io.peerlink.statemachine.store.KeyCodec;
 import io.peerlink.statemachine.store.Transaction;
 
@@ -18,7 +19,10 @@ public final class ConversationLists {
     // The three limits are part of the log format.
     /** A peer that alternates among at most this many conversations stops moving them, however slow they are. */
     private static final int BUCKET_SIZE = 128;
-    /** A bucket exceeds its usual size until it has this age, so that the conversations of a busy peer move at most this often. */
+    /**
+     * A bucket can exceed its usual size until it has this age, so that the conversations of a busy peer move about this often. From log
+     * format 16, it starts to do so only for a conversation that leaves such a young bucket.
+     */
     private static final long BUCKET_MS_MIN = 60_000;
     /** Bounds the rows that a reader must sort. */
     private static final int BUCKET_SIZE_MAX = 4_096;
@@ -34,15 +38,11 @@ public final class ConversationLists {
      * Puts the conversation into the newest bucket of the inbox owner's list, and returns that bucket's position.
      *
      * @param position the conversation's current one; 0 if it is not listed
-     * @param shared false to give the conversation a bucket of its own
+     * @param format the cluster format, which selects the rules for buckets
      */
     static long moveToFront(
-            Transaction transaction,
-            OpenInbox owner,
-            String conversation,
-            long position,
-            long clockMs,
-            boolean shared) {
+            Transaction transaction, OpenInbox owner, String conversation, long position, long clockMs, int format) {
+        boolean shared = format >= Formats.VERSION_0_4;
         // Readers do not sort a bucket of an older format, so it never becomes a shared one.
         boolean outdated = shared && owner.listBucketSize() == 0;
         if (position != 0 && position == owner.listPosition() && !outdated) {
@@ -51,7 +51,9 @@ public final class ConversationLists {
         if (position != 0) {
             transaction.delete(Tables.CONVERSATION_LISTS, key(owner.peer(), position, conversation));
         }
-        if (shared && !outdated && hasRoom(owner, clockMs)) {
+        if (shared
+                && !outdated
+                && hasRoom(owner, clockMs, format < Formats.VERSION_0_5 || isYoung(position, clockMs))) {
             owner.setListFront(owner.listPosition(), owner.listBucketSize() + 1);
         } else {
             owner.setListFront(Math.max(owner.listPosition(), positionAt(clockMs)) + 1, shared ? 1 : 0);
@@ -59,9 +61,17 @@ public final class ConversationLists {
         return insert(transaction, owner.peer(), conversation, owner.listPosition());
     }
 
-    private static boolean hasRoom(OpenInbox owner, long clockMs) {
-        boolean young = clockMs - (owner.listPosition() >> POSITION_BITS) < BUCKET_MS_MIN;
-        return owner.listBucketSize() < (young ? BUCKET_SIZE_MAX : BUCKET_SIZE);
+    /** @param mayGrow whether this conversation can make the bucket exceed its usual size */
+    private static boolean hasRoom(OpenInbox owner, long clockMs, boolean mayGrow) {
+        long size = owner.listBucketSize();
+        return size < BUCKET_SIZE
+                || ((mayGrow || size > BUCKET_SIZE)
+                        && size < BUCKET_SIZE_MAX
+                        && isYoung(owner.listPosition(), clockMs));
+    }
+
+    private static boolean isYoung(long position, long clockMs) {
+        return position != 0 && clockMs - (position >> POSITION_BITS) < BUCKET_MS_MIN;
     }
 
     /** Adds a conversation whose last message predates the lists, and returns its position. */

@@ -3,6 +3,7 @@ package io.peerlink.statemachine.state;
 import com.google.protobuf.Empty;
 import io.peerlink.state.v1.MemberRecord;
 import io.peerlink.state.v1.PeerRecord;
+import io.peerlink.statemachine.Formats;
 import io.peerlink.statemachine.store.KeyCodec;
 import io.peerlink.statemachine.store.Transaction;
 import java.util.List;
@@ -81,7 +82,7 @@ public final class ManagedGroups {
     }
 
     private long moveToFront(OpenInbox owner, String group, long position) {
-        return ConversationLists.moveToFront(transaction, owner, group, position, clockMs, true);
+        return ConversationLists.moveToFront(transaction, owner, group, position, clockMs, Formats.VERSION_0_5);
     }
 
     private void count(String peer, int by) {
