@@ -15,8 +15,8 @@ public interface QueueView {
     /** Returns all queues by name. */
     List<Summary> all(String afterQueue, int queuesMax);
 
-    /** Returns the stored jobs in {@code first..last} in ascending order. */
-    List<StateView.MessagesView> jobs(String queue, long first, long last);
+    /** Returns the stored jobs in the ranges, in the order of the ranges. One snapshot serves them all. */
+    List<StateView.MessagesView> jobs(String queue, List<Outcome.LeasedRange> ranges);
 
     /** Returns dead letters in ascending order. The page also ends with the job that reaches 1 MiB of bodies. */
     DeadLetterPage deadLetters(String queue, long afterSequence, int jobsMax);

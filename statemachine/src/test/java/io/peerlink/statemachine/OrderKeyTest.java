@@ -8,6 +8,7 @@ import io.peerlink.statemachine.store.StoreOperations;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -61,6 +62,26 @@ final class OrderKeyTest {
         StoreOperations before = scenario.machine.storeOperations();
         assertThat(work(5)).containsExactly(1L, 2L, 2_002L, 2_003L, 3L);
         assertThat(scenario.machine.storeOperations().minus(before).seeks()).isLessThan(50);
+    }
+
+    @Test
+    void aJobWithAKnownKeyNeedsNoSeek() {
+        int keys = 50;
+        Runnable round = () -> {
+            send(IntStream.range(0, 4 * keys).mapToObj(job -> "key" + job % keys));
+            for (int turn = 0; turn < 4; turn++) {
+                var lease = (Outcome.Leased) scenario.one(QueueCommands.lease("ann", "jobs", ++leases, keys));
+                assertThat(scenario.view().queues().jobs("jobs", lease.jobs())).hasSize(keys);
+                scenario.one(QueueCommands.settle(
+                        "ann", "jobs", leases, QueueCommands.result(QueueCommand.Action.CONFIRM, 0, 0)));
+            }
+        };
+        round.run();
+        StoreOperations before = scenario.machine.storeOperations();
+        round.run();
+        assertThat(scenario.machine.storeOperations().minus(before).seeks())
+                .as("seeks for 200 jobs")
+                .isLessThan(40);
     }
 
     @Test

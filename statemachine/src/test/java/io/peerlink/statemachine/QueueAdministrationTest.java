@@ -124,7 +124,11 @@ final class QueueAdministrationTest {
         assertThat(scenario.one(QueueCommands.changeDead("boss", "jobs", 1, 1, false)))
                 .isEqualTo(new Outcome.DeadLettersChanged(0, 0));
         assertThat(scenario.receipts("boss")).containsExactly("FAILED w1 jobs 1..1");
-        assertThat(scenario.view().queues().jobs("jobs", 1, 1).get(0).bodyBytes())
+        assertThat(scenario.view()
+                        .queues()
+                        .jobs("jobs", List.of(new Outcome.LeasedRange(1, 1, 1)))
+                        .get(0)
+                        .bodyBytes())
                 .isZero();
     }
 

@@ -9,7 +9,6 @@ import io.peerlink.state.v1.OrderKeyRecord;
 import io.peerlink.state.v1.QueueRecordOrBuilder;
 import io.peerlink.statemachine.store.KeyCodec;
 import io.peerlink.statemachine.store.Rows;
-import io.peerlink.statemachine.store.Table;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.Objects;
@@ -164,21 +163,34 @@ public record JobRange(long first, JobRun run) {
 
     /** Returns the ordered job whose turn is next, or null. */
     public static @Nullable JobRange findTurn(Rows rows, String queue, QueueRecordOrBuilder record) {
-        return record.getTurnJobs() == 0
-                ? null
-                : follow(rows, queue, Tables.TURNS, KeyCodec.numbered(queue, record.getTurnFrom()));
+        if (record.getTurnJobs() == 0) {
+            return null;
+        }
+        // The record names the last turn that was found. Turns rarely have gaps, so reads by key usually save the seek.
+        long turn = record.getTurnFrom();
+        JobPointer next = rows.get(Tables.TURNS, KeyCodec.numbered(queue, turn));
+        if (next == null) {
+            next = rows.get(Tables.TURNS, KeyCodec.numbered(queue, turn + 1));
+        }
+        return follow(rows, queue, next != null ? next : rows.firstFrom(Tables.TURNS, KeyCodec.prefix(queue), turn));
     }
 
-    /** Returns the row that the first pointer from this key on names, or null. Only the key's last number may differ. */
-    public static @Nullable JobRange follow(Rows rows, String queue, Table<JobPointer> index, byte[] from) {
-        var pointer = rows.ceiling(index, from, KeyCodec.endOf(Arrays.copyOf(from, from.length - Long.BYTES)));
+    /** Returns the first blocked row of this row's order key from this row's position on, or null. */
+    public @Nullable JobRange nextBlocked(Rows rows, String queue) {
+        byte[] key = positionKey(queue);
+        return follow(
+                rows,
+                queue,
+                rows.firstFrom(
+                        Tables.BLOCKED_JOBS, Arrays.copyOf(key, key.length - Long.BYTES), KeyCodec.lastNumber(key)));
+    }
+
+    private static @Nullable JobRange follow(Rows rows, String queue, @Nullable JobPointer pointer) {
         return pointer == null
                 ? null
                 : new JobRange(
-                        pointer.value().getFirst(),
-                        Objects.requireNonNull(rows.get(
-                                Tables.JOBS,
-                                KeyCodec.numbered(queue, pointer.value().getFirst()))));
+                        pointer.getFirst(),
+                        Objects.requireNonNull(rows.get(Tables.JOBS, KeyCodec.numbered(queue, pointer.getFirst()))));
     }
 
     /** Returns the first row of dead letters that has a job in {@code first..last}, or null. */

@@ -53,6 +53,7 @@ public final class RocksStore implements AutoCloseable {
     private final ReadOptions readOptions;
     private final RowCache cache = new RowCache();
     private final LastKeyCache lastKeys = new LastKeyCache();
+    private final PositionCache positions = new PositionCache();
     private final WriteBehind writeBehind;
     private final BlobFiles bodies;
     private final LongAdder gets = new LongAdder();
@@ -126,7 +127,7 @@ public final class RocksStore implements AutoCloseable {
 
     /** Begins the transaction of one entry. */
     public Transaction begin() {
-        return new Transaction(this, cache, lastKeys, readOptions, writeBehind, new Changes());
+        return new Transaction(this, cache, lastKeys, positions, readOptions, writeBehind, new Changes());
     }
 
     /** Writes the buffered rows to RocksDB. Thread-safe. Blocks during a RocksDB write stall. */

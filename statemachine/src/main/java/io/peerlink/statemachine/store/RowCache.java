@@ -29,13 +29,13 @@ final class RowCache {
         }
     }
 
-    /** A MiB holds about 3,000 rows. Apply rarely reads the other tables by key. With the default memory, the total is 70 MiB, enough for 20,000 peers. */
+    /** A MiB holds about 3,000 rows. Apply rarely reads the other tables by key. With the default memory, the total is 78 MiB, enough for 20,000 peers. */
     private static int budget(ColumnFamily family) {
         return switch (family) {
             case CONVERSATIONS -> 20 * MIB;
             case INCARNATIONS -> 16 * MIB;
-            case NAMES, PEERS, CURSORS -> 8 * MIB;
-            case INBOX, OUTCOMES, GROUPS, MEMBERS, TOKENS, QUEUES, JOBS, LEASES, FLOORS, SWEEP, WEBHOOKS, ORDER_KEYS ->
+            case NAMES, PEERS, CURSORS, JOBS -> 8 * MIB;
+            case INBOX, OUTCOMES, GROUPS, MEMBERS, TOKENS, QUEUES, LEASES, FLOORS, SWEEP, WEBHOOKS, ORDER_KEYS, TURNS ->
                 MIB;
             default -> 0;
         };

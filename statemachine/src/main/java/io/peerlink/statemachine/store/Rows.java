@@ -43,6 +43,12 @@ public interface Rows {
         return first.row;
     }
 
+    /** Returns the value of the first row whose key consists of the prefix and a number of at least {@code first}, or null. */
+    default <V extends MessageLite> @Nullable V firstFrom(Table<V> table, byte[] prefix, long first) {
+        Row<V> row = ceiling(table, KeyCodec.append(prefix, first), KeyCodec.endOf(prefix));
+        return row == null ? null : row.value();
+    }
+
     /** Returns the first rows in {@code from..end}, the end excluded. The page also ends after 512 KiB, so only an empty page shows the end. */
     default <V extends MessageLite> List<Row<V>> page(Table<V> table, byte[] from, byte[] end, int rowsMax) {
         List<Row<V>> page = new ArrayList<>();

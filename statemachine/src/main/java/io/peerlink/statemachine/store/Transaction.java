@@ -2,6 +2,8 @@ package io.peerlink.statemachine.store;
 
 import com.google.protobuf.MessageLite;
 import java.util.Map;
+import java.util.Objects;
+import java.util.OptionalLong;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.ReadOptions;
@@ -14,6 +16,7 @@ public final class Transaction extends OverlaidRows {
     private final RocksStore store;
     private final RowCache cache;
     private final LastKeyCache lastKeys;
+    private final PositionCache positions;
     private final ReadOptions options;
     private final WriteBehind writeBehind;
     private final Changes own;
@@ -22,6 +25,7 @@ public final class Transaction extends OverlaidRows {
             RocksStore store,
             RowCache cache,
             LastKeyCache lastKeys,
+            PositionCache positions,
             ReadOptions options,
             WriteBehind writeBehind,
             Changes own) {
@@ -29,10 +33,12 @@ public final class Transaction extends OverlaidRows {
         this.store = store;
         this.cache = cache;
         this.lastKeys = lastKeys;
+        this.positions = positions;
         this.options = options;
         this.writeBehind = writeBehind;
         this.own = own;
         lastKeys.begin();
+        positions.begin();
     }
 
     public <V extends MessageLite> void put(Table<V> table, byte[] key, V value) {
@@ -57,6 +63,7 @@ public final class Transaction extends OverlaidRows {
         Change change = new Change(new RowKey(key), value, isNew);
         own.put(table.family(), change);
         lastKeys.changed(table.family(), key, value != null);
+        positions.changed(table.family(), key, value != null);
         return change;
     }
 
@@ -108,6 +115,21 @@ public final class Transaction extends OverlaidRows {
         }
     }
 
+    @Override
+    public <V extends MessageLite> @Nullable V firstFrom(Table<V> table, byte[] prefix, long first) {
+        if (table.family() != PositionCache.FAMILY) {
+            return super.firstFrom(table, prefix, first);
+        }
+        PositionCache.Window window = positions.of(prefix);
+        if (window == null || !window.covers(first)) {
+            PositionCache.Window opened = positions.open(prefix, first);
+            scanFrom(table, prefix, first, row -> opened.add(row.lastNumber()));
+            window = opened;
+        }
+        OptionalLong next = window.ceiling(first);
+        return next.isEmpty() ? null : Objects.requireNonNull(get(table, KeyCodec.append(prefix, next.getAsLong())));
+    }
+
     /**
      * Commits the transaction. Every later read sees all of its changes.
      *
@@ -122,6 +144,7 @@ public final class Transaction extends OverlaidRows {
         changed.put(table.family(), last);
         writeBehind.add(changed, encoded.bytes() + sealed.bytes());
         lastKeys.commit();
+        positions.commit();
     }
 
     private void remember(Map<ColumnFamily, Change[]> changes) {

@@ -6,7 +6,9 @@ import io.peerlink.state.v1.GroupRecord;
 import io.peerlink.state.v1.JobState;
 import io.peerlink.state.v1.NameKind;
 import io.peerlink.state.v1.QueueRecord;
+import io.peerlink.statemachine.Outcome;
 import io.peerlink.statemachine.QueueView;
+import io.peerlink.statemachine.QueueView.Durations;
 import io.peerlink.statemachine.QueueView.State;
 import io.peerlink.statemachine.StateView;
 import io.peerlink.statemachine.StateView.MessagesView;
@@ -127,22 +129,11 @@ final class SnapshotQueueView implements QueueView {
     }
 
     @Override
-    public List<MessagesView> jobs(String queue, long first, long last) {
+    public List<MessagesView> jobs(String queue, List<Outcome.LeasedRange> ranges) {
         List<MessagesView> jobs = new ArrayList<>();
         try (ReadSnapshot rows = store.snapshot()) {
-            MessageReader messages = new MessageReader(rows, runs);
-            for (long sequence = first; sequence <= last; ) {
-                MessageReader.Found found = messages.find(queue, sequence);
-                JobRange row = JobRange.find(rows, queue, sequence, sequence);
-                if (found == null || row == null) {
-                    sequence++;
-                    continue;
-                }
-                MessagesView batch = withExpiry(
-                        found.view(sequence, Math.min(last, row.last()) - sequence + 1, Long.MAX_VALUE), row);
-                jobs.add(batch);
-                sequence += batch.bodies().size();
-            }
+            LeasedJobReader reader = new LeasedJobReader(rows, new MessageReader(rows, runs), queue);
+            ranges.forEach(range -> reader.read(range, jobs));
         }
         return jobs;
     }

@@ -31,10 +31,14 @@ final class TransactionTest {
     private static final Table<ConversationRecord> NUMBERED =
             new Table<>(ColumnFamily.ENDINGS, ConversationRecord.parser());
 
+    /** A table whose next keys are cached. */
+    private static final Table<ConversationRecord> POSITIONED =
+            new Table<>(PositionCache.FAMILY, ConversationRecord.parser());
+
     private static final Table<ConversationRecord> SEAL =
             new Table<>(ColumnFamily.APPLIED, ConversationRecord.parser());
     private static final byte[] PREFIX = KeyCodec.prefix("k");
-    private static final int KEYS = 40;
+    private static final int KEYS = 2 * PositionCache.POSITIONS_MAX;
     /** Makes a row too large for the cache. */
     private static final String LARGE = "x".repeat(600);
 
@@ -42,7 +46,7 @@ final class TransactionTest {
     Path directory;
 
     static List<Table<ConversationRecord>> tables() {
-        return List.of(TABLE, UNCACHED, NUMBERED);
+        return List.of(TABLE, UNCACHED, NUMBERED, POSITIONED);
     }
 
     @ParameterizedTest
@@ -153,6 +157,12 @@ final class TransactionTest {
             return true;
         });
         assertThat(scanned).isEqualTo(expected.tailMap(lowest));
+
+        // Most searches start low, so that a cached window lasts and overflows.
+        long from = random.nextInt(10) == 0 ? probe : probe / 8;
+        var next = rows.firstFrom(table, PREFIX, from);
+        assertThat(next == null ? null : (Long) next.getLastSequence())
+                .isEqualTo(expected.tailMap(from).values().stream().findFirst().orElse(null));
 
         // Scan near the last key, where the cached bound matters.
         long first = (long) KEYS - random.nextInt(6);

@@ -15,6 +15,9 @@ import io.peerlink.statemachine.MessageRetention;
 import io.peerlink.statemachine.Outcome;
 import io.peerlink.statemachine.QueueView;
 import io.peerlink.statemachine.StateView;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.TreeMap;
 
 /** Translates the state of queues into responses. */
 final class QueueResponses {
@@ -31,13 +34,16 @@ final class QueueResponses {
 
     static LeaseJobsResponse withJobs(StateView view, String queue, long leaseId, Outcome.Leased lease) {
         LeaseJobsResponse.Builder response = lease(leaseId, lease);
-        for (Outcome.LeasedRange range : lease.jobs()) {
-            view.queues().jobs(queue, range.first(), range.last()).stream()
-                    // A job can be retracted between its lease and this read.
-                    .filter(jobs -> !jobs.retracted())
-                    .forEach(jobs -> response.addJobsBuilder()
-                            .setMessages(FrameMapper.messages(jobs))
-                            .setAttempt(range.attempt()));
+        NavigableMap<Long, Integer> attempts = new TreeMap<>();
+        lease.jobs().forEach(range -> attempts.put(range.first(), range.attempt()));
+        for (StateView.MessagesView jobs : view.queues().jobs(queue, lease.jobs())) {
+            // A job can be retracted between its lease and this read.
+            if (!jobs.retracted()) {
+                response.addJobsBuilder()
+                        .setMessages(FrameMapper.messages(jobs))
+                        .setAttempt(Objects.requireNonNull(attempts.floorEntry(jobs.firstSequence()))
+                                .getValue());
+            }
         }
         return response.build();
     }

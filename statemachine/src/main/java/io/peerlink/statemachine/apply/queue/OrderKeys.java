@@ -67,8 +67,7 @@ final class OrderKeys {
     /** No blocked job precedes this row in its key, so the seek starts there and passes no earlier tombstones. */
     private void passOn(JobRange from) {
         byte[] key = KeyCodec.names(queue.name(), from.run().getOrderKey());
-        JobRange next =
-                JobRange.follow(state.transaction(), queue.name(), Tables.BLOCKED_JOBS, from.positionKey(queue.name()));
+        JobRange next = from.nextBlocked(state.transaction(), queue.name());
         if (next == null) {
             state.transaction().delete(Tables.ORDER_KEYS, key);
             return;
