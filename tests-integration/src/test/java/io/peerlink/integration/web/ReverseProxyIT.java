@@ -70,9 +70,12 @@ final class ReverseProxyIT {
                         .text("hint"))
                 .contains("access.operators-file");
         OpenApi.operations().forEach((operation, description) -> {
-            if (description.get("security").toString().contains("operator")) {
+            String security = description.get("security").toString();
+            if (security.contains("operator")) {
                 String[] parts = operation.replaceAll("\\{\\w+}", "1").split(" ", 2);
-                outsider.request(parts[0], parts[1], "").expect(401, "OPERATOR_NEEDED");
+                // A back end shares some routes with operators.
+                String code = security.contains("peer") ? "BAD_TOKEN" : "OPERATOR_NEEDED";
+                outsider.request(parts[0], parts[1], "").expect(401, code);
             }
         });
 
