@@ -24,7 +24,7 @@ export class ReadMarks {
   }
 
   /**
-   * Marks a message as read, whether or not it has been confirmed. The mark outlasts an outage.
+   * Marks a message as read, whether or not it has been confirmed. The mark is resent after an outage.
    * @param {string} conversation
    * @param {number} sequence
    */

@@ -59,7 +59,7 @@ test("a read mark waits for a message that the history showed first, and is not 
   assert.deepEqual(marks(cluster), ["read 1", "confirm 2", "read 1"]);
 });
 
-test("a read mark clears the count offline, and outlasts the outage", async (t) => {
+test("a read mark clears the count offline, and survives the outage", async (t) => {
   const { cluster, client, timeline, read, refresh } = await open(t, { client: { requestTimeoutMs: 100, reconnectMaxMs: 5 } });
   const list = client.conversationList();
   await read(page([stored(1, "shown")]));

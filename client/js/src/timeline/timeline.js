@@ -151,7 +151,7 @@ export class Timeline {
   }
 
   /**
-   * Replaces the body of this peer's message, and keeps its content type. Like the other changes, it shows at once and outlasts an
+   * Replaces the body of this peer's message, and keeps its content type. Like the other changes, it shows at once and survives an
    * outage. If it is refused, it resolves with false, and the message gets the `error`.
    * @param {string} id
    * @param {string | Uint8Array} content
@@ -244,7 +244,7 @@ export class Timeline {
     return JSON.stringify({ label: this.#label, revision: this.#reader.revision, window: this.#window.save(), ...pending });
   }
 
-  /** Stops the updates. Sends and changes that are under way continue, but are not repeated. */
+  /** Stops the updates. Pending sends and changes continue, but are not retried. */
   close() {
     this.#closed = true;
     this.#unfollow();

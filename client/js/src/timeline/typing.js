@@ -1,7 +1,7 @@
 const REPEAT_MS = 3_000;
 const SHOWN_MS = 6_000;
 
-/** Who is typing in one conversation, and the pace of this peer's own signals. */
+/** Tracks the peers that are typing in one conversation, and throttles this peer's typing signals. */
 export class Typing {
   #host;
   /** @type {Map<string, ReturnType<typeof setTimeout>>} */

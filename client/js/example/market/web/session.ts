@@ -1,4 +1,4 @@
-// Everything that connects the page to PeerLink and to the back end. It lives outside React, so it outlasts the components.
+// Connects the page to PeerLink and to the back end. This state is outside React, so it survives when components unmount.
 import { connect, type Options, type Timeline } from "peerlink";
 
 export type Session = Awaited<ReturnType<typeof logIn>>;

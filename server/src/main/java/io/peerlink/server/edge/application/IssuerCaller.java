@@ -12,7 +12,7 @@ import io.peerlink.statemachine.Rejection;
 import java.util.Optional;
 
 /**
- * Who acts for a JWT issuer: a peer that may be its back end, or an authenticated operator.
+ * The caller of a JWT issuer's operations: a peer that may be its back end, or an authenticated operator.
  *
  * @param peer empty for an operator
  */
