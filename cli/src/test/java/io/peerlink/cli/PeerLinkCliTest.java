@@ -68,6 +68,10 @@ final class PeerLinkCliTest {
     @Test
     void benchOnlineNamesTheInvalidOption() {
         assertThat(errorsOf("bench", "online", "--users", "1")).contains("USAGE --users must be 2 to");
+        assertThat(errorsOf("bench", "online", "--storm-users", "5"))
+                .contains("USAGE --storm-users needs --fault storm");
+        assertThat(errorsOf("bench", "online", "--fault", "storm", "--storm-users", "1001"))
+                .contains("USAGE --storm-users must be 1 to --users");
         assertThat(errorsOf("bench", "online", "--duration", "0s")).contains("USAGE --duration must be 1s to 1h");
         assertThat(errorsOf("bench", "online", "--rate", "20000", "--duration", "1h"))
                 .contains("hint: lower --rate");

@@ -291,6 +291,26 @@ final class BenchIT {
     }
 
     @Test
+    void theUsersOfAStormReturnToTheirRouterAndLoseNothing() {
+        try (ShellProcess bench = start("bench online --users 200 --storm-users 150 --rate 50 --fault storm"
+                + " --warmup 0s --idle 0s --duration 1s --fault-duration 1s --no-progress --json")) {
+            await("the report or an error")
+                    .atMost(Duration.ofMinutes(4))
+                    .until(() -> !bench.output().isEmpty() || !bench.errors().isEmpty());
+            assertThat(bench.end()).as("%s %s", bench.output(), bench.errors()).isEqualTo(OK);
+            JsonObject figures = figures(bench);
+            assertThat(number(figures, "delivered")).isPositive().isEqualTo(number(figures, "sent"));
+            JsonObject storm = figures.getAsJsonObject("storm");
+            assertThat(number(storm, "attempts")).isGreaterThanOrEqualTo(150);
+            assertThat(number(storm, "median_offline_ms")).isPositive();
+            assertThat(number(figures, "displaced_users")).isEqualTo(150 + number(storm, "others_disconnected"));
+            assertThat(figures.getAsJsonObject("routers").asMap().values())
+                    .filteredOn(router -> number(router.getAsJsonObject(), "users_after") > 0)
+                    .hasSize(1);
+        }
+    }
+
+    @Test
     void invalidOptionsReportTheAllowedRange() {
         try (ShellProcess bench = ShellProcess.start(CLUSTER.servers(), data, "bench", "send", "--in-flight", "0")) {
             assertThat(bench.end()).isEqualTo(USAGE);

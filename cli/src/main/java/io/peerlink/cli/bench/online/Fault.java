@@ -11,7 +11,9 @@ enum Fault {
     KILL,
     FREEZE,
     /** A rolling restart of all routers, with the leader last. */
-    RESTART;
+    RESTART,
+    /** Users lose their connections to one router at once. The routers stay as they are. */
+    STORM;
 
     /** Returns true if the leader stays out of service, so that its recovery takes no CPU time from the other routers. */
     boolean removesLeader() {
@@ -20,7 +22,7 @@ enum Fault {
 
     void inject(LocalCluster cluster, LocalRouter leader) throws InterruptedException {
         switch (this) {
-            case NONE -> {}
+            case NONE, STORM -> {}
             case TRANSFER -> Disruption.TRANSFER.inject(leader);
             case KILL -> Disruption.KILL.inject(leader);
             case FREEZE -> Disruption.PAUSE.inject(leader);

@@ -47,9 +47,12 @@ final class OnlineBench implements AutoCloseable {
         this.progress = progress;
         this.serving = new ArrayList<>(cluster.routers());
         this.firstLeader = leaderOf(cluster);
+        boolean storm = plan.fault() == Fault.STORM;
         List<String> addresses = serving.stream()
-                .filter(router -> !plan.followersOnly() || !router.id().equals(firstLeader.routerId()))
+                .filter(router ->
+                        !(plan.followersOnly() || storm) || !router.id().equals(firstLeader.routerId()))
                 .filter(router -> plan.listeners() == 0 || router.isListener())
+                .limit(storm ? 1 : serving.size())
                 .map(plan::addressOf)
                 .toList();
         this.loop = new UserLoop(plan.via(), bench.trust(), plan.sessionsPerConnection());
@@ -164,11 +167,21 @@ final class OnlineBench implements AutoCloseable {
         } catch (PeerLinkException e) {
             problems.add("the fault was not confirmed: " + e.getMessage());
         }
+        if (plan.fault() == Fault.STORM) {
+            storm();
+        }
         if (plan.fault().removesLeader()) {
             serving.remove(leader);
         }
         TimeUnit.NANOSECONDS.sleep(endNanos - System.nanoTime());
         end(Phase.FAULT);
+    }
+
+    private void storm() throws InterruptedException {
+        loop.execute(population::beginStorm);
+        if (!await(SETTLE_LIMIT, () -> offline() == 0)) {
+            problems.add("users were still offline " + SETTLE_LIMIT.toSeconds() + " s after the storm began");
+        }
     }
 
     private void settle() throws InterruptedException {
@@ -197,6 +210,7 @@ final class OnlineBench implements AutoCloseable {
                 population.messages().counts(),
                 population.messages().delays(sessions::isDisplaced),
                 sessions.displacement(),
+                population.stormFigures(),
                 offline(),
                 population.longestLagMs(),
                 List.copyOf(problems)));

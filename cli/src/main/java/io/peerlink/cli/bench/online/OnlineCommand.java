@@ -116,9 +116,16 @@ public final class OnlineCommand implements Callable<Integer> {
             names = "--fault",
             paramLabel = "FAULT",
             defaultValue = "kill",
-            description = "none; transfer, kill or freeze (the leader); or restart (all routers in turn)"
-                    + " (default: ${DEFAULT-VALUE})")
+            description =
+                    "none; transfer, kill or freeze (the leader); restart (all routers in turn); or storm (all users"
+                            + " are on one router, lose their connections at once, and return) (default: ${DEFAULT-VALUE})")
     private Fault fault = Fault.KILL;
+
+    @Option(
+            names = "--storm-users",
+            paramLabel = "N",
+            description = "users that lose their connections in a storm, while the others stay (default: all)")
+    private @Nullable Integer stormUsers;
 
     @Option(
             names = "--warmup",
@@ -288,7 +295,8 @@ public final class OnlineCommand implements Callable<Integer> {
                 sessionsPerConnection,
                 groupSize,
                 queries,
-                announce);
+                announce,
+                Objects.requireNonNullElse(stormUsers, users));
     }
 
     private void checkShape() {
@@ -302,6 +310,10 @@ public final class OnlineCommand implements Callable<Integer> {
                 "--group-size must be at least 2 and divide --users",
                 "");
         require(announce == 0 || (announce >= 2 && announce <= users), "--announce must be 2 to --users", "");
+        if (stormUsers != null) {
+            require(fault == Fault.STORM, "--storm-users needs --fault storm", "");
+            require(stormUsers >= 1 && stormUsers <= users, "--storm-users must be 1 to --users", "");
+        }
         require(queries >= 0 && queries <= RATE_MAX, "--queries must be 0 to " + RATE_MAX, "");
         require(queries == 0 || groupSize > 0, "--queries needs --group-size", "");
         require(

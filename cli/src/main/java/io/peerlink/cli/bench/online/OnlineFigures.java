@@ -27,6 +27,7 @@ record OnlineFigures(OnlinePlan plan, OnlineResult result) {
         figures.addProperty("elections_without_fault", result.termsBeforeFault());
         figures.addProperty("generator_lag_ms", result.generatorLagMs());
         addSessions(figures);
+        result.storm().ifPresent(storm -> figures.add("storm", storm(storm)));
         addMessages(figures);
         JsonObject routers = new JsonObject();
         result.routers().forEach(router -> routers.add(router.id(), share(router.users())));
@@ -49,6 +50,17 @@ record OnlineFigures(OnlinePlan plan, OnlineResult result) {
         figures.addProperty("longest_offline_ms", displacement.longestOfflineMs());
         figures.addProperty("peak_attaches_per_s", displacement.peakAttaches());
         figures.addProperty("offline_users", result.offline());
+    }
+
+    private static JsonObject storm(StormLedger.Figures figures) {
+        JsonObject storm = new JsonObject();
+        storm.addProperty("users", figures.users());
+        storm.addProperty("attempts", figures.attempts());
+        storm.addProperty("attempts_per_user", figures.attemptsPerUser());
+        storm.addProperty("median_offline_ms", figures.medianOfflineMs());
+        storm.addProperty("longest_offline_ms", figures.longestOfflineMs());
+        storm.addProperty("others_disconnected", figures.othersDisconnected());
+        return storm;
     }
 
     private void addMessages(JsonObject figures) {

@@ -14,6 +14,7 @@ import java.time.Duration;
  * @param groupSize the members of each user's group, to which it sends; 0 for direct messages
  * @param queries history pages per second, of all users together
  * @param announce the members of the group that gets one announcement at the end; 0 for none
+ * @param stormUsers how many users lose their connections in a storm
  */
 record OnlinePlan(
         int users,
@@ -29,7 +30,8 @@ record OnlinePlan(
         int sessionsPerConnection,
         int groupSize,
         int queries,
-        int announce) {
+        int announce,
+        int stormUsers) {
     String addressOf(LocalRouter router) {
         return via == Protocol.GRPC ? router.clientAddress() : router.webAddress();
     }

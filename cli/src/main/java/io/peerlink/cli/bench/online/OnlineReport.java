@@ -33,6 +33,7 @@ record OnlineReport(OnlinePlan plan, OnlineResult result) {
                 displacement.longestOfflineMs(),
                 displacement.peakAttaches(),
                 result.offline()));
+        result.storm().ifPresent(storm -> printStorm(printer, storm));
         MessageLedger.Counts counts = result.counts();
         printer.note(String.format(
                 Locale.ROOT,
@@ -47,6 +48,25 @@ record OnlineReport(OnlinePlan plan, OnlineResult result) {
         printer.note("elections without a fault " + result.termsBeforeFault() + ", longest generator lag "
                 + result.generatorLagMs() + " ms");
         result.problems().forEach(problem -> printer.note("FAILED: " + problem));
+    }
+
+    private void printStorm(Printer printer, StormLedger.Figures storm) {
+        printer.note(String.format(
+                Locale.ROOT,
+                "storm of %d users: attempts per user %.2f, median offline %d ms, longest offline %d ms",
+                storm.users(),
+                storm.attemptsPerUser(),
+                storm.medianOfflineMs(),
+                storm.longestOfflineMs()));
+        if (storm.users() < plan.users()) {
+            Histogram micros = result.delays().surviving();
+            printer.note(String.format(
+                    Locale.ROOT,
+                    "other users %d: disconnected %d, longest delay between those that stayed attached %s",
+                    plan.users() - storm.users(),
+                    storm.othersDisconnected(),
+                    micros.getTotalCount() == 0 ? "not known" : millis(micros, 100) + " ms"));
+        }
     }
 
     private Table phases() {

@@ -2,6 +2,7 @@ package io.peerlink.cli.bench.online;
 
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
@@ -23,6 +24,7 @@ record OnlineResult(
         MessageLedger.Counts counts,
         MessageLedger.Delays delays,
         SessionLedger.Displacement displacement,
+        Optional<StormLedger.Figures> storm,
         long offline,
         long generatorLagMs,
         List<String> problems) {

@@ -27,6 +27,7 @@ final class Population {
     /** Seeded, so that runs with the same options have the same conversations. */
     private final Random random = new Random(1);
 
+    private Optional<StormLedger> storm = Optional.empty();
     private int started;
     private int joined;
     private int gaveUp;
@@ -117,6 +118,16 @@ final class Population {
         sessions.beginFault();
     }
 
+    /** Breaks the connections of the storm's users. */
+    void beginStorm() {
+        storm = Optional.of(new StormLedger(plan.stormUsers(), System.nanoTime()));
+        users.subList(0, plan.stormUsers()).forEach(User::loseConnection);
+    }
+
+    Optional<StormLedger.Figures> stormFigures() {
+        return storm.map(ledger -> ledger.figures(System.nanoTime()));
+    }
+
     void stop() {
         users.forEach(User::stop);
     }
@@ -161,7 +172,13 @@ final class Population {
         }
 
         @Override
+        public void connecting() {
+            storm.ifPresent(ledger -> ledger.connecting(user));
+        }
+
+        @Override
         public void attached(String address) {
+            storm.ifPresent(ledger -> ledger.attached(user, System.nanoTime()));
             sessions.attached(user, address, System.nanoTime());
             if (!hasJoined) {
                 hasJoined = true;
@@ -172,6 +189,7 @@ final class Population {
 
         @Override
         public void disconnected() {
+            storm.ifPresent(ledger -> ledger.disconnected(user, System.nanoTime()));
             sessions.disconnected(user, System.nanoTime());
         }
 

@@ -20,6 +20,9 @@ interface Transport {
             throw new UnsupportedOperationException("only gRPC carries queries beside a session");
         }
 
+        /** Breaks the connection without notice to the router, if the transport can. {@link #close} must follow. */
+        default void reset() {}
+
         void close();
     }
 

@@ -67,6 +67,7 @@ public final class User {
 
     public void start() {
         if (!stopped) {
+            events.connecting();
             current = new Attempt();
             timers.after(ATTACH_TIMEOUT_MS, current::checkAttached);
         }
@@ -96,6 +97,14 @@ public final class User {
     private void flushIfAttached() {
         if (current != null && current.attached) {
             current.flush();
+        }
+    }
+
+    /** Breaks the connection, as a failing proxy or network would. The user then returns as after any other loss. */
+    public void loseConnection() {
+        if (current != null) {
+            current.link.reset();
+            current.ended("the connection was lost");
         }
     }
 

@@ -2,6 +2,9 @@ package io.peerlink.cli.bench.user;
 
 /** What happens to one {@link User}. Messages are identified by the numbers given to {@link User#send}. */
 public interface UserEvents {
+    /** An attempt to attach has begun. */
+    void connecting();
+
     void attached(String address);
 
     /** An attached session has ended. Failed attempts to attach are not reported. */

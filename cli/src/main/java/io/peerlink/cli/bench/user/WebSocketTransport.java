@@ -2,6 +2,8 @@ package io.peerlink.cli.bench.user;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.util.JsonFormat;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelOption;
 import io.peerlink.cli.bench.support.WebClients;
 import io.peerlink.client.RouterTrust;
 import io.peerlink.client.session.Endpoint;
@@ -12,6 +14,7 @@ import io.vertx.core.http.WebSocket;
 import io.vertx.core.http.WebSocketClient;
 import io.vertx.core.http.WebSocketClientOptions;
 import io.vertx.core.http.WebSocketConnectOptions;
+import io.vertx.core.internal.http.WebSocketInternal;
 import java.util.Objects;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
@@ -118,6 +121,19 @@ final class WebSocketTransport implements Transport {
         @Override
         public void send(ClientFrame frame) {
             Objects.requireNonNull(socket).writeFinalTextFrame(print(frame));
+        }
+
+        @Override
+        public void reset() {
+            if (socket instanceof WebSocketInternal internal) {
+                Channel channel = internal.channelHandlerContext().channel();
+                if (channel.isOpen()) {
+                    channel.config().setOption(ChannelOption.SO_LINGER, 0);
+                    // Closing from the head of the pipeline skips the closing handshakes.
+                    channel.pipeline().firstContext().close();
+                }
+                socket = null;
+            }
         }
 
         @Override

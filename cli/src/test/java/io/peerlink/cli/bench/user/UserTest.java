@@ -28,6 +28,7 @@ final class UserTest {
             (address, events) -> open(events),
             (delayMs, task) -> timers.add(task),
             new Recorder());
+    private int attempts;
 
     @Test
     void resumesAndResendsAtTheNextRouter() {
@@ -64,6 +65,20 @@ final class UserTest {
                 .map(frame -> frame.getCursorAck().getInboxSequence())
                 .containsExactly(1L, 2L);
         assertThat(log).containsExactly("attached a", "received 9", "disconnected", "attached b", "received 9");
+    }
+
+    @Test
+    void returnsAfterALostConnectionAndReportsEachAttempt() {
+        user.start();
+        attach();
+        user.loseConnection();
+        timers.get(timers.size() - 1).run();
+        streams.get(1).ended("refused");
+        reattach();
+
+        assertThat(attempts).isEqualTo(3);
+        assertThat(frames.get(1).getAttach().getResumeIncarnation()).isEqualTo(7);
+        assertThat(log).containsExactly("attached a", "disconnected", "attached a");
     }
 
     private Transport.Events reattach() {
@@ -114,6 +129,11 @@ final class UserTest {
     }
 
     private final class Recorder implements UserEvents {
+        @Override
+        public void connecting() {
+            attempts++;
+        }
+
         @Override
         public void attached(String address) {
             log.add("attached " + address);
