@@ -4,6 +4,9 @@ import io.netty.handler.codec.http.websocketx.CorruptedWebSocketFrameException;
 import io.netty.handler.codec.http.websocketx.WebSocketCloseStatus;
 import io.peerlink.protocol.v1.Error;
 import io.peerlink.protocol.v1.RouterFrame;
+import io.vertx.core.http.HttpClosedException;
+import java.io.IOException;
+import java.util.Optional;
 
 /** Chooses the status code with which a WebSocket closes (RFC 6455, section 7.4.1). */
 final class CloseCodes {
@@ -30,9 +33,14 @@ final class CloseCodes {
         };
     }
 
-    static WebSocketCloseStatus ofDecoderFailure(Throwable failure) {
-        return failure instanceof CorruptedWebSocketFrameException corrupted
-                ? corrupted.closeStatus()
-                : WebSocketCloseStatus.PROTOCOL_ERROR;
+    /** Returns the close code for a socket's failure, or empty if the connection is lost, so that the client can be told nothing. */
+    static Optional<WebSocketCloseStatus> ofFailure(Throwable failure) {
+        if (failure instanceof IOException || failure instanceof HttpClosedException) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                failure instanceof CorruptedWebSocketFrameException corrupted
+                        ? corrupted.closeStatus()
+                        : WebSocketCloseStatus.PROTOCOL_ERROR);
     }
 }

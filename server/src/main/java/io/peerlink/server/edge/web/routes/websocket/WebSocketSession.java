@@ -125,8 +125,8 @@ public final class WebSocketSession implements SessionTransport {
     private void start(WebObserver observer) {
         observer.streamsChanged(StreamKind.WEBSOCKET, 1);
         socket.frameHandler(this::onFrame);
-        socket.exceptionHandler(failure ->
-                violation(CloseCodes.ofDecoderFailure(failure), "the WebSocket frame is malformed or too large"));
+        socket.exceptionHandler(failure -> CloseCodes.ofFailure(failure)
+                .ifPresent(status -> violation(status, "the WebSocket frame is malformed or too large")));
         socket.closeHandler(closed -> {
             ended = true;
             observer.streamsChanged(StreamKind.WEBSOCKET, -1);
