@@ -69,7 +69,8 @@ public final class EdgeServer implements AutoCloseable {
     public EdgeServer(AdapterContext context, ClientApi api, BackupApi backups, Optional<RouterTls> tls) {
         HostPort address = context.config().self().client();
         Connections limits = context.config().connections();
-        this.connections = new ConnectionGate(context.limits(), limits, context.observer());
+        this.connections = new ConnectionGate(
+                context.limits(), limits, context.observer(), tls.isPresent() ? handshakes : Runnable::run);
         NettyServerBuilder builder = NettyServerBuilder.forAddress(
                         new InetSocketAddress(context.config().bindHost(address), address.port()),
                         tls.map(credentials -> TlsContexts.forClients(credentials, handshakes))

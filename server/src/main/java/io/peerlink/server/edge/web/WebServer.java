@@ -19,6 +19,7 @@ import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.file.FileSystemOptions;
 import io.vertx.core.http.HttpServerOptions;
+import io.vertx.core.internal.VertxInternal;
 import io.vertx.core.net.JdkSSLEngineOptions;
 import io.vertx.core.net.KeyCertOptions;
 import java.io.IOException;
@@ -45,8 +46,8 @@ public final class WebServer implements AutoCloseable {
     private final ConnectionAcceptor acceptor;
     private final Vertx vertx;
 
-    private WebServer(AdapterContext context) {
-        this.acceptor = new ConnectionAcceptor(context);
+    private WebServer(AdapterContext context, boolean tls) {
+        this.acceptor = new ConnectionAcceptor(context, tls ? this::runOnHandshakeThread : Runnable::run);
         this.vertx = Vertx.builder()
                 .with(vertxOptions().setEventLoopPoolSize(EVENT_LOOPS))
                 .withTransport(acceptor)
@@ -72,7 +73,7 @@ public final class WebServer implements AutoCloseable {
                 config.registration(),
                 observer);
         List<Route> routes = Routes.all();
-        WebServer server = new WebServer(context);
+        WebServer server = new WebServer(context, tls.isPresent());
         // Vert.x refuses to deploy one instance on several event loops.
         Supplier<Deployable> listeners = () -> loop -> {
             RequestRouter router = new RequestRouter(server.vertx, services, routes);
@@ -94,6 +95,10 @@ public final class WebServer implements AutoCloseable {
             throw new IOException("cannot listen on web.port " + config.web().port() + ": " + e.getMessage(), e);
         }
         return server;
+    }
+
+    private void runOnHandshakeThread(Runnable task) {
+        ((VertxInternal) vertx).internalWorkerPool().executor().execute(task);
     }
 
     static VertxOptions vertxOptions() {

@@ -20,6 +20,7 @@ import io.grpc.netty.shaded.io.netty.util.concurrent.GlobalEventExecutor;
 import io.peerlink.server.config.ServerConfig.Connections;
 import io.peerlink.server.edge.ConnectionCloseReason;
 import io.peerlink.server.edge.EdgeObserver;
+import io.peerlink.server.edge.limits.AcceptPacer;
 import io.peerlink.server.edge.limits.ClientLimits;
 import io.peerlink.server.edge.limits.ConnectionLimiter;
 import io.peerlink.server.edge.limits.InboundBufferLimiter;
@@ -28,12 +29,15 @@ import io.peerlink.server.edge.limits.TrustedProxies;
 import java.net.SocketAddress;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Executor;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The event loops of the client port. They reject connections that exceed an address's limits before any TLS or HTTP/2 work.
  *
  * <p>gRPC has no hook for new connections, because its transport filters run after the handshake. Netty's acceptor registers each
- * connection with the worker group, so the check is done there. Every admitted connection gets a {@link FrameGuard}.
+ * connection with the worker group, so the check is done there. Every admitted connection gets a {@link FrameGuard}, and counts
+ * towards the port's {@link AcceptPacer}.
  */
 public final class ConnectionGate implements AutoCloseable {
     /** Shorter than other bursts: clients have no need to accumulate these tokens, and every new connection starts with a full bucket. */
@@ -51,9 +55,10 @@ public final class ConnectionGate implements AutoCloseable {
     private final EventLoopGroup boss;
     private final EventLoopGroup worker;
 
-    public ConnectionGate(ClientLimits clients, Connections limits, EdgeObserver observer) {
+    /** @param handshakes the threads that compute TLS handshakes */
+    public ConnectionGate(ClientLimits clients, Connections limits, EdgeObserver observer, Executor handshakes) {
         boss = new MultiThreadIoEventLoopGroup(1, new DefaultThreadFactory("edge-accept", true), loops());
-        worker = new Worker(clients, limits, observer);
+        worker = new Worker(clients, limits, observer, handshakes);
     }
 
     public EventLoopGroup boss() {
@@ -86,8 +91,11 @@ public final class ConnectionGate implements AutoCloseable {
         private final long handshakeNanos;
         private final InboundBufferLimiter inboundBuffers;
         private final EdgeObserver observer;
+        private final Executor handshakes;
+        /** Created with the first connection, because gRPC does not reveal its listening channel. */
+        private @Nullable AcceptPacer pacer;
 
-        private Worker(ClientLimits clients, Connections limits, EdgeObserver observer) {
+        private Worker(ClientLimits clients, Connections limits, EdgeObserver observer, Executor handshakes) {
             // Use Netty's default thread count. Half as many is faster with many senders, but less fair when one of
             // them floods.
             super(0, new DefaultThreadFactory("edge", true), loops());
@@ -98,6 +106,7 @@ public final class ConnectionGate implements AutoCloseable {
             this.handshakeNanos = limits.handshakeTimeout().toNanos();
             this.inboundBuffers = clients.buffers();
             this.observer = observer;
+            this.handshakes = handshakes;
         }
 
         @Override
@@ -118,12 +127,21 @@ public final class ConnectionGate implements AutoCloseable {
                             .addFirst(new ProxyHeaderDecoder(
                                     client -> limiter.readmit(remote, client, evict), observer::connectionClosed));
                 }
-                return super.register(channel);
+                ChannelFuture registered = super.register(channel);
+                pacerOf(channel.parent()).accepted(channel.eventLoop());
+                return registered;
             }
             observer.connectionClosed(refusal.get());
             channel.unsafe().closeForcibly();
             // Report success, because Netty would log each failure.
             return new DefaultChannelPromise(channel, GlobalEventExecutor.INSTANCE).setSuccess();
+        }
+
+        private AcceptPacer pacerOf(Channel port) {
+            if (pacer == null) {
+                pacer = new AcceptPacer(port.eventLoop(), port.config()::setAutoRead, handshakes);
+            }
+            return pacer;
         }
 
         private void guardFrames(Channel channel, Optional<SocketAddress> remote) {
