@@ -162,10 +162,26 @@ find_runtime_options() {
   fi
 }
 
+# Prints the JVM options for a router that is not in production, except for settings that the user has chosen.
+# $1: dev, demo or cluster. $2: the JVM options from a file.
+purpose_options() {
+  local chosen="$2 ${PEERLINK_JAVA_OPTS:-} ${JDK_JAVA_OPTIONS:-} ${JAVA_TOOL_OPTIONS:-}"
+  # The optimizing compiler costs CPU time at startup, and pays only under load. Benchmarks use bin/cluster, so it keeps that compiler.
+  if [[ $1 =~ ^(dev|demo)$ && ! $chosen =~ TieredStopAtLevel|TieredCompilation|CompilationMode ]]; then
+    echo -XX:TieredStopAtLevel=1
+  fi
+  # Routers share the pages of a class archive only if the JVM does not move it to a random address. Any release of Java may drop this
+  # diagnostic option and then refuse to start, so only releases that are known to have it get it.
+  if [[ $1 =~ ^(demo|cluster)$ && $major -le 25 && $chosen != *ArchiveRelocationMode* ]]; then
+    echo -XX:+UnlockDiagnosticVMOptions -XX:ArchiveRelocationMode=0
+  fi
+}
+
 # Creates the class data archives in lib/. They are valid only for this directory and this Java. From Java 25, the router's archive is an
-# AOT cache, which also holds the JIT compiler's profiles.
+# AOT cache, which also holds the JIT compiler's profiles. The command line's archive is static, because a dynamic one would omit picocli,
+# whose class files are too old.
 create_class_archives() {
-  local lib=$PEERLINK_HOME/lib output archive
+  local lib=$PEERLINK_HOME/lib output archive java
   if [ ! -w "$lib" ]; then
     echo "error: cannot write to $lib" >&2
     echo "hint: run this command as the user that installed PeerLink" >&2
@@ -176,12 +192,22 @@ create_class_archives() {
   if [ "$major" -ge 25 ]; then
     archive=$lib/peerlink-server.aot
   fi
-  # The training run starts routers of its own, which must not see the settings of a real one.
-  if ! output=$(env -i PATH="$PATH" JAVA_HOME="${JAVA_HOME:-}" LANG="${LANG:-}" LC_ALL="${LC_ALL:-}" \
-    "$JAVA" -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xlog:disable \
-    -XX:ArchiveClassesAtExit="$lib/peerlink.jsa" -Dpeerlink.log.command=true -cp "$lib/*:$lib/cli/*" \
-    io.peerlink.cli.CdsTrainingRun "$PEERLINK_HOME" "$archive" 2>&1) \
-    || [ ! -f "$lib/peerlink.jsa" ] || [ ! -f "$archive" ]; then
+  find_runtime_options peerlink
+  # The training run starts routers of its own, which must not see the settings of a real one. The JVM options match bin/peerlink's.
+  java=(env -i PATH="$PATH" JAVA_HOME="${JAVA_HOME:-}" LANG="${LANG:-}" LC_ALL="${LC_ALL:-}"
+    "$JAVA" -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmx1g ${RUNTIME_OPTIONS[@]+"${RUNTIME_OPTIONS[@]}"} -cp "$lib/*:$lib/cli/*")
+  if ! output=$(
+    exec 2>&1
+    lists=$(mktemp -d) || exit
+    trap 'rm -rf "$lists"' EXIT
+    "${java[@]}" -Xlog:disable -XX:DumpLoadedClassList="$lists/loaded" -Dpeerlink.log.command=true \
+      io.peerlink.cli.CdsTrainingRun "$PEERLINK_HOME" "$archive" || exit
+    # Archiving these lambdas would link many of picocli's classes, and the JVM omits an old class that is linked.
+    grep -v '^@lambda-proxy .*picocli/' "$lists/loaded" > "$lists/archived"
+    "${java[@]}" -Xshare:dump -XX:SharedClassListFile="$lists/archived" -XX:SharedArchiveFile="$lib/peerlink.jsa"
+  ) || [ ! -f "$lib/peerlink.jsa" ] || [ ! -f "$archive" ]; then
+    # A JVM can crash on an incomplete archive.
+    rm -f "$lib/peerlink.jsa"
     printf '%s\n' "$output" | tail -n 20 >&2
     echo "error: cannot create the class archives; PeerLink works without them, but starts more slowly" >&2
     return 1

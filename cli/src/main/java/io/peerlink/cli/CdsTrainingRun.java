@@ -33,18 +33,22 @@ public final class CdsTrainingRun {
 
     private CdsTrainingRun() {}
 
-    /** @param args the distribution directory, and the path of the router's archive. This JVM writes the command line's archive itself. */
+    /** @param args the distribution directory, and the path of the router's archive. This JVM lists the classes for the command line's. */
     public static void main(String[] args) throws IOException, InterruptedException {
         Path directory = Files.createTempDirectory("peerlink-rehearsal");
+        // The commands below must not store keys in the user's home.
+        System.setProperty("user.home", directory.toString());
         boolean aot = args[1].endsWith(".aot");
         String recording = "-XX:AOTConfiguration=" + directory.resolve("aot-configuration");
         String options = aot ? "-XX:AOTMode=record " + recording : "-XX:ArchiveClassesAtExit=" + args[1];
-        RouterPlacement archiving = new RouterPlacement(
-                RouterPlacement.LOOPBACK.host(), List.of(), Map.of("PEERLINK_JAVA_OPTS", "-Xlog:disable " + options));
+        // Only a cluster that carries load needs the optimizing compiler.
+        String compilers = aot ? "" : "-XX:TieredStopAtLevel=1";
+        RouterPlacement archiving = withOptions(compilers + " -Xlog:disable " + options);
+        RouterPlacement other = withOptions(compilers);
         LocalCluster cluster = LocalCluster.prepare(
                         Path.of(args[0]),
                         directory,
-                        List.of(archiving, RouterPlacement.LOOPBACK, RouterPlacement.LOOPBACK),
+                        List.of(archiving, other, other),
                         "limits.sends-per-second = 10000000")
                 .withWeb();
         try (cluster) {
@@ -59,6 +63,11 @@ public final class CdsTrainingRun {
             createAotCache(Path.of(args[0]), "-XX:AOTMode=create " + recording + " -XX:AOTCache=" + args[1]);
         }
         cluster.delete();
+    }
+
+    private static RouterPlacement withOptions(String javaOptions) {
+        return new RouterPlacement(
+                RouterPlacement.LOOPBACK.host(), List.of(), Map.of("PEERLINK_JAVA_OPTS", javaOptions));
     }
 
     /** Runs loads with large and small log entries. The recording router is first the leader, and then a follower. */
@@ -114,6 +123,8 @@ public final class CdsTrainingRun {
                 .openStream()
                 .close();
         PeerLinkCli.execute("cluster", "status", "--servers", servers);
+        PeerLinkCli.execute("register", "--id", "sender", "--servers", servers);
+        PeerLinkCli.execute("send", "rehearsal", "hello", "--id", "sender", "--servers", servers);
         // Loads the classes of every command.
         PeerLinkCli.execute("help");
     }

@@ -3,10 +3,13 @@ package io.peerlink.cli.demo;
 import io.peerlink.cli.error.ExitCode;
 import io.peerlink.cli.exec.StopSignal;
 import io.peerlink.cli.local.LocalCluster;
+import io.peerlink.cli.local.RouterPlacement;
 import io.peerlink.cli.options.CommonOptions;
 import io.peerlink.cli.output.Theme;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
@@ -27,6 +30,10 @@ import picocli.CommandLine.Spec;
             "With --web, keeps the cluster running with scripted peers for the web console until Ctrl-C."
         })
 public final class DemoCommand implements Callable<Integer> {
+    /** The start script selects JVM options for a quick start and little memory. */
+    private static final RouterPlacement ROUTER =
+            new RouterPlacement(RouterPlacement.LOOPBACK.host(), List.of(), Map.of("PEERLINK_PURPOSE", "demo"));
+
     @Spec
     private @Nullable CommandSpec spec;
 
@@ -41,7 +48,7 @@ public final class DemoCommand implements Callable<Integer> {
         CommonOptions options = CommonOptions.of(Objects.requireNonNull(spec));
         Theme theme = options.theme();
         Path directory = Files.createTempDirectory("peerlink-demo-");
-        LocalCluster cluster = LocalCluster.prepare(LocalCluster.home(), directory, 3, "");
+        LocalCluster cluster = LocalCluster.prepare(LocalCluster.home(), directory, ROUTER.times(3, 0), "");
         if (web) {
             return runWeb(
                     cluster,

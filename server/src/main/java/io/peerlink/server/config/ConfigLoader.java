@@ -54,6 +54,7 @@ public final class ConfigLoader {
             "PEERLINK_LOG_FORMAT",
             "PEERLINK_LOGBACK",
             "PEERLINK_MEMORY",
+            "PEERLINK_PURPOSE",
             "PEERLINK_STARTED_BY",
             "PEERLINK_SERVERS",
             "PEERLINK_CA",
