@@ -49,4 +49,9 @@ public interface CommandLog {
     default boolean accepts(Command command) {
         return true;
     }
+
+    /** Returns the time that an append spends on the network. Any thread may call it, and it takes no lock. */
+    default NetworkDelay networkDelay() {
+        return NetworkDelay.NONE;
+    }
 }

@@ -17,6 +17,7 @@ import io.peerlink.server.raft.CommandLog;
 import io.peerlink.server.raft.CommandLog.AppendResult;
 import io.peerlink.server.raft.LinearizableReads;
 import io.peerlink.server.raft.LocalReplica;
+import io.peerlink.server.raft.NetworkDelay;
 import io.peerlink.server.raft.NotLeaderException;
 import io.peerlink.statemachine.ApplyResult;
 import io.peerlink.statemachine.Outcome;
@@ -80,8 +81,9 @@ public final class ClusterLog implements CommandLog, LinearizableReads, LinkHand
         this.thread = links.thread();
         this.statuses = new RouterStatuses(self, links, replica::expedite, this::onLeaderChanged);
         this.proposals = new ProposalLog(self, random, this::send, thread::nanoTime);
-        this.intake = new ProposalIntake(config, leaderLog, this::lastApplied, clock, thread);
-        this.barrier = new ReadBarrier(this::commitIndex, replica::whenApplied, thread, thread::nanoTime);
+        this.barrier = new ReadBarrier(this::commitIndex, replica::whenApplied, thread::after, thread::nanoTime);
+        this.intake =
+                new ProposalIntake(config, leaderLog, this::lastApplied, barrier::networkDelay, clock, thread::after);
         this.freshness = new Freshness(
                 barrier::await,
                 barrier::unansweredNanos,
@@ -157,6 +159,12 @@ public final class ClusterLog implements CommandLog, LinearizableReads, LinkHand
     @Override
     public boolean accepts(Command command) {
         return leaderLog.accepts(command);
+    }
+
+    /** A read barrier takes the same path as a proposal, and {@link Freshness} takes one twice per second. */
+    @Override
+    public NetworkDelay networkDelay() {
+        return barrier.networkDelay();
     }
 
     @Override

@@ -6,6 +6,8 @@ import io.peerlink.log.v1.Proposal;
 import io.peerlink.server.config.ServerConfig;
 import io.peerlink.server.raft.CommandLog;
 import io.peerlink.server.raft.CommandLog.AppendResult;
+import io.peerlink.server.raft.EntryWindow;
+import io.peerlink.server.raft.NetworkDelay;
 import io.peerlink.statemachine.Formats;
 import java.time.InstantSource;
 import java.util.ArrayDeque;
@@ -13,13 +15,13 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Executor;
+import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 
 /**
  * Packs the proposals of all routers into log entries, on the leader.
  *
- * <p>It follows the batcher's rule: small proposals wait for the entry in flight, and large ones are pipelined. Proposals keep their
+ * <p>It follows the batcher's rule: small proposals wait for the entry in flight, and large ones are pipelined. Between distant routers, small ones are pipelined too. Proposals keep their
  * arrival order. That is fair, because each router has only its window of them outstanding. The intake drops a proposal that the state
  * machine would skip, and any that it cannot log. Its router resends it. Thread-safe.
  */
@@ -31,11 +33,14 @@ final class ProposalIntake {
     private final CommandLog log;
     private final ToLongFunction<String> lastApplied;
     private final InstantSource clock;
-    private final Executor executor;
+    private final Supplier<NetworkDelay> networkDelay;
+    private final Scheduler scheduler;
+    private final EntryWindow window;
     private final ArrayDeque<Accepted> waiting = new ArrayDeque<>();
     private final Map<String, Chain> chains = new HashMap<>();
-    private int inFlight;
     private boolean appending;
+    /** True while a flush is scheduled for the end of the pipelining interval. */
+    private boolean pacing;
 
     /** The proposals of one router that are waiting or in flight. */
     private static final class Chain {
@@ -43,22 +48,25 @@ final class ProposalIntake {
         private long bytes;
     }
 
-    /** @param pipelined whether its router sent it before the previous one was applied, which a router does only with full batches */
+    /** @param pipelined whether its router sent it before the previous one was applied, which a nearby router does only with full batches */
     private record Accepted(Proposal proposal, Chain chain, boolean pipelined) {}
 
-    /** @param executor appends the proposals that had to wait */
+    /** @param scheduler appends the proposals that had to wait */
     ProposalIntake(
             ServerConfig config,
             CommandLog log,
             ToLongFunction<String> lastApplied,
+            Supplier<NetworkDelay> networkDelay,
             InstantSource clock,
-            Executor executor) {
+            Scheduler scheduler) {
         this.self = config.routerId();
         this.settings = config.raft();
         this.log = log;
         this.lastApplied = lastApplied;
         this.clock = clock;
-        this.executor = executor;
+        this.networkDelay = networkDelay;
+        this.scheduler = scheduler;
+        this.window = new EntryWindow(settings, clock);
     }
 
     /** Queues a proposal without blocking. {@link #flush} must follow. */
@@ -105,15 +113,37 @@ final class ProposalIntake {
             entry.add(waiting.remove());
         }
         appending = true;
-        inFlight++;
+        window.sent(bytes(entry));
         return entry;
     }
 
+    /** Returns true if an entry may be appended now. If it must only wait for the pipelining interval, schedules a flush. */
     private boolean isDue() {
-        return !waiting.isEmpty()
-                && (inFlight == 0
-                        || (inFlight < settings.batchesInFlight()
-                                && waiting.stream().anyMatch(Accepted::pipelined)));
+        if (waiting.isEmpty()) {
+            return false;
+        }
+        NetworkDelay delay = networkDelay.get();
+        // At half the routers' interval, the proposals of a single router do not wait a second time.
+        long wait = window.waitNanos(
+                waiting.stream().anyMatch(Accepted::pipelined), delay.window(), delay.intervalNanos() / 2);
+        if (wait > 0 && wait != EntryWindow.UNTIL_FINISHED && !pacing) {
+            pacing = true;
+            scheduler.afterNanos(wait, this::endInterval);
+        }
+        return wait == 0;
+    }
+
+    private void endInterval() {
+        synchronized (this) {
+            pacing = false;
+        }
+        flush();
+    }
+
+    private static long bytes(List<Accepted> entry) {
+        return entry.stream()
+                .mapToLong(accepted -> accepted.proposal().getSerializedSize())
+                .sum();
     }
 
     private void append(List<Accepted> entry) {
@@ -129,14 +159,14 @@ final class ProposalIntake {
     }
 
     private synchronized void finished(List<Accepted> entry, boolean applied) {
-        inFlight--;
+        window.finished(bytes(entry));
         for (Accepted accepted : entry) {
             accepted.chain().bytes -= accepted.proposal().getSerializedSize();
         }
         if (!applied) {
             clear();
         } else if (isDue()) {
-            executor.execute(this::flush);
+            scheduler.after(0, this::flush);
         }
     }
 

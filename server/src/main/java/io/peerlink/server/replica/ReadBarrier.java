@@ -1,13 +1,16 @@
 package io.peerlink.server.replica;
 
+import io.peerlink.server.raft.NetworkDelay;
+import io.peerlink.server.raft.NetworkDelayEstimator;
 import io.peerlink.server.raft.NotLeaderException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
 import java.util.function.LongFunction;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -15,21 +18,31 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Waits until the local replica has everything that was committed before a call (Ongaro, Consensus: Bridging Theory and Practice, section
- * 6.4). One request for the leader's commit index is in flight at a time. Callers share the next request and never that one, because the
- * leader may have answered it before they called. Thread-safe.
+ * 6.4). Callers share the next request for the leader's commit index and never one in flight, because the leader may have answered that
+ * before they called. Nearby routers have one request in flight at a time, and distant routers pipeline them ({@link NetworkDelay}).
+ * Thread-safe.
  */
 final class ReadBarrier {
     private final Supplier<CompletableFuture<Long>> commitIndex;
     private final LongFunction<CompletableFuture<Void>> whenApplied;
-    private final Executor executor;
+    private final Scheduler scheduler;
     private final LongSupplier nanoTime;
     /** The rounds that may still time out, oldest first. */
     private final ArrayDeque<Round> open = new ArrayDeque<>();
-    /** The rounds that the latest request is for. There are several after a retry. */
-    private final List<Round> asked = new ArrayList<>();
+    /** The rounds that await an answer, oldest first, each with the number of its first request. Any later request answers it too. */
+    private final Map<Round, Long> asked = new LinkedHashMap<>();
+
+    private final NetworkDelayEstimator delay = new NetworkDelayEstimator();
 
     private @Nullable Round next;
     private long requests;
+    /** The requests before this one were replaced, and their answers are ignored. */
+    private long firstValidRequest;
+
+    private long askedNanos;
+    /** True while a request is scheduled for the end of the pipelining interval. */
+    private boolean pacing;
+
     private boolean failed;
     /** The time of the first request since the last answer. */
     private OptionalLong silentSince = OptionalLong.empty();
@@ -40,11 +53,11 @@ final class ReadBarrier {
     ReadBarrier(
             Supplier<CompletableFuture<Long>> commitIndex,
             LongFunction<CompletableFuture<Void>> whenApplied,
-            Executor executor,
+            Scheduler scheduler,
             LongSupplier nanoTime) {
         this.commitIndex = commitIndex;
         this.whenApplied = whenApplied;
-        this.executor = executor;
+        this.scheduler = scheduler;
         this.nanoTime = nanoTime;
     }
 
@@ -62,43 +75,80 @@ final class ReadBarrier {
         return next;
     }
 
-    /** Replaces the request in flight, because the leader or the link to it has changed. */
+    /** Replaces the requests in flight, because the leader or the link to it has changed. */
     void retry() {
         ask(true);
     }
 
+    NetworkDelay networkDelay() {
+        return delay.estimate();
+    }
+
     private void ask(boolean again) {
         long request;
+        long now;
         synchronized (this) {
-            if (asked.isEmpty() ? next == null : !again) {
+            now = nanoTime.getAsLong();
+            if (again && !asked.isEmpty()) {
+                firstValidRequest = requests + 1;
+            } else if (!isNextDue(now)) {
                 return;
             }
+            request = ++requests;
             if (next != null) {
-                asked.add(next);
+                asked.put(next, request);
                 next = null;
             }
             failed = false;
-            request = ++requests;
-            silentSince = OptionalLong.of(silentSince.orElseGet(nanoTime));
+            askedNanos = now;
+            silentSince = OptionalLong.of(silentSince.orElse(now));
         }
-        commitIndex.get().whenComplete((index, failure) -> answered(request, index));
+        commitIndex.get().whenComplete((index, failure) -> answered(request, now, index));
     }
 
-    private void answered(long request, @Nullable Long index) {
+    /** Returns true if the next round may be asked now. If it must only wait for the pipelining interval, schedules it. */
+    private boolean isNextDue(long now) {
+        NetworkDelay network = delay.estimate();
+        if (next == null || asked.size() > network.window()) {
+            return false;
+        }
+        long wait = asked.isEmpty() ? 0 : askedNanos + network.intervalNanos() - now;
+        if (wait > 0 && !pacing) {
+            pacing = true;
+            scheduler.afterNanos(wait, this::endInterval);
+        }
+        return wait <= 0;
+    }
+
+    private void endInterval() {
+        synchronized (this) {
+            pacing = false;
+        }
+        ask(false);
+    }
+
+    private void answered(long request, long sentNanos, @Nullable Long index) {
         List<Round> rounds;
         synchronized (this) {
-            if (request != requests || asked.isEmpty()) {
+            if (request < firstValidRequest) {
+                return;
+            }
+            rounds = asked.entrySet().stream()
+                    .filter(round -> round.getValue() <= request)
+                    .map(Map.Entry::getKey)
+                    .toList();
+            if (rounds.isEmpty()) {
                 return;
             }
             if (index == null) {
-                failed = true;
+                failed |= request == requests;
                 return;
             }
-            silentSince = OptionalLong.empty();
-            rounds = List.copyOf(asked);
-            asked.clear();
+            delay.add(sentNanos, nanoTime.getAsLong());
+            rounds.forEach(asked::remove);
+            silentSince = asked.isEmpty() ? OptionalLong.empty() : OptionalLong.of(nanoTime.getAsLong());
             if (next != null) {
-                executor.execute(() -> ask(false));
+                scheduler.after(0, () -> ask(false));
             }
         }
         CompletableFuture<Void> applied = whenApplied.apply(index);
@@ -111,7 +161,9 @@ final class ReadBarrier {
 
     /** Returns for how long no leader has answered, or 0 if nothing was asked. */
     synchronized long unansweredNanos() {
-        return asked.isEmpty() ? 0 : nanoTime.getAsLong() - asked.get(0).sinceNanos();
+        return asked.isEmpty()
+                ? 0
+                : nanoTime.getAsLong() - asked.keySet().iterator().next().sinceNanos();
     }
 
     /** Like {@link #unansweredNanos}, but keeps counting when callers time out. */

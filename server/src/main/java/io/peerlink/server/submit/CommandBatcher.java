@@ -5,8 +5,10 @@ import io.peerlink.log.v1.Command;
 import io.peerlink.server.config.ServerConfig;
 import io.peerlink.server.raft.CommandLog;
 import io.peerlink.server.raft.CommandLog.AppendResult;
+import io.peerlink.server.raft.EntryWindow;
 import io.peerlink.server.raft.FatalFault;
 import io.peerlink.server.raft.Halt;
+import io.peerlink.server.raft.NetworkDelay;
 import io.peerlink.server.submit.FairQueue.Pending;
 import io.peerlink.statemachine.Formats;
 import io.peerlink.statemachine.Outcome;
@@ -33,8 +35,8 @@ import org.slf4j.LoggerFactory;
  * <p>One thread appends entries. It appends immediately if no entry is in flight. Otherwise commands accumulate until they reach {@value
  * #PIPELINE_BYTES_MIN} bytes or all entries in flight are applied. A window limits the number of entries in flight. An idle router
  * therefore submits a single command without delay, and a busy one pipelines large batches. This is Nagle's algorithm (RFC 896) combined
- * with the dispatch window of Oxia's Batcher. Pipelining small entries would not help, because an entry's cost is CPU time, not network
- * latency.
+ * with the dispatch window of Oxia's Batcher. Small entries are pipelined only between distant routers ({@link EntryWindow}), because
+ * their cost elsewhere is CPU time.
  *
  * <p>If many sources send one request each, a batch briefly waits for the usual number of sources ({@link GroupCommitPolicy}). If a few
  * sources send a lot, small entries are spaced out ({@link AdaptiveLinger}). Each source's commands enter the log in the order of its
@@ -67,13 +69,16 @@ public final class CommandBatcher implements AutoCloseable {
     private final Condition changed = lock.newCondition();
 
     private final FairQueue queue;
+    private final EntryWindow window;
     private final ArrayDeque<Reader> readers = new ArrayDeque<>();
     private final GroupCommitPolicy groupCommit = new GroupCommitPolicy();
     private final AdaptiveLinger linger = new AdaptiveLinger();
     /** The number of sources with requests that the submit thread is waiting for; 0 if it is not waiting. */
     private int awaited;
 
-    private int inFlight;
+    /** True while the submit thread waits for the pipelining interval, and will wake up by itself. */
+    private boolean pacing;
+
     private boolean closed;
     /** Set before the submit thread starts. */
     private Halt halt = (fault, reason, cause) -> {};
@@ -106,6 +111,7 @@ public final class CommandBatcher implements AutoCloseable {
         this.clock = clock;
         this.replies = replies;
         this.queue = new FairQueue(settings.waitingBytes(), clock);
+        this.window = new EntryWindow(settings, clock);
     }
 
     /** Starts the submit thread. If it is not started, the caller of {@link #appendNext} acts as the submit thread. */
@@ -139,7 +145,7 @@ public final class CommandBatcher implements AutoCloseable {
                     int bytes = submission.command().getSerializedSize() + COMMAND_OVERHEAD_BYTES;
                     queue.add(new Pending(source, submission, bytes, i < together.size() - 1));
                 }
-                if (isDue() && hasEnoughSenders()) {
+                if (needsSubmitThread() && hasEnoughSenders()) {
                     changed.signal();
                 }
                 return;
@@ -199,7 +205,7 @@ public final class CommandBatcher implements AutoCloseable {
     public Load load() {
         lock.lock();
         try {
-            return new Load(queue.waiting(), queue.unsettledBytes(), inFlight, readers.size());
+            return new Load(queue.waiting(), queue.unsettledBytes(), window.entries(), readers.size());
         } finally {
             lock.unlock();
         }
@@ -231,7 +237,7 @@ public final class CommandBatcher implements AutoCloseable {
         List<Pending> batch;
         lock.lock();
         try {
-            if (!isDue()) {
+            if (waitNanos() > 0) {
                 return false;
             }
             batch = takeBatch();
@@ -245,10 +251,16 @@ public final class CommandBatcher implements AutoCloseable {
     private List<Pending> nextBatch() throws InterruptedException {
         lock.lockInterruptibly();
         try {
-            while (!isDue()) {
-                changed.await();
+            for (long wait = waitNanos(); wait > 0; wait = waitNanos()) {
+                pacing = wait != EntryWindow.UNTIL_FINISHED;
+                if (pacing) {
+                    changed.awaitNanos(wait);
+                } else {
+                    changed.await();
+                }
             }
-            if (inFlight == 0) {
+            pacing = false;
+            if (window.entries() == 0) {
                 awaitMore();
             }
             return takeBatch();
@@ -284,8 +296,17 @@ public final class CommandBatcher implements AutoCloseable {
         return queue.senders() >= awaited || hasFullBatch();
     }
 
-    private boolean isDue() {
-        return queue.waiting() > 0 && (inFlight == 0 || (inFlight < settings.batchesInFlight() && hasFullBatch()));
+    /** Returns how long the next batch must wait for the entries in flight. */
+    private long waitNanos() {
+        NetworkDelay delay = log.networkDelay();
+        return queue.waiting() == 0
+                ? EntryWindow.UNTIL_FINISHED
+                : window.waitNanos(hasFullBatch(), delay.window(), delay.intervalNanos());
+    }
+
+    private boolean needsSubmitThread() {
+        long wait = waitNanos();
+        return wait == 0 || (wait != EntryWindow.UNTIL_FINISHED && !pacing);
     }
 
     private boolean hasFullBatch() {
@@ -294,22 +315,31 @@ public final class CommandBatcher implements AutoCloseable {
     }
 
     private List<Pending> takeBatch() {
-        inFlight++;
+
         linger.onSubmitted(System.nanoTime());
         int senders = queue.senders();
         List<Pending> batch = queue.take(settings.batchBytes(), settings.batchCommands());
         groupCommit.onSubmitted(senders - queue.senders());
+        window.sent(bytes(batch));
         return batch;
+    }
+
+    private static long bytes(List<Pending> batch) {
+        long bytes = 0;
+        for (Pending each : batch) {
+            bytes += each.bytes();
+        }
+        return bytes;
     }
 
     private void completed(List<Pending> entry, long nanos) {
         lock.lock();
         try {
-            inFlight--;
+            window.finished(bytes(entry));
             queue.completed(entry);
             groupCommit.onApplied(nanos);
             linger.onApplied(nanos);
-            if (isDue()) {
+            if (needsSubmitThread()) {
                 changed.signal();
             }
         } finally {

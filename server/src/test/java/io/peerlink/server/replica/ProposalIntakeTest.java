@@ -9,24 +9,38 @@ import io.peerlink.log.v1.Padding;
 import io.peerlink.log.v1.Proposal;
 import io.peerlink.server.config.ConfigLoader;
 import io.peerlink.server.raft.CommandLog.AppendResult;
-import java.time.InstantSource;
+import io.peerlink.server.raft.NetworkDelay;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 final class ProposalIntakeTest {
     private final List<String> entries = new ArrayList<>();
     private final List<CompletableFuture<AppendResult>> results = new ArrayList<>();
+    private final List<Runnable> timers = new ArrayList<>();
+    private NetworkDelay delay = NetworkDelay.NONE;
+    private long nowMs;
     private final ProposalIntake intake = new ProposalIntake(
             ConfigLoader.load(Optional.empty(), Map.of()),
             this::append,
             router -> 0,
-            InstantSource.system(),
-            Runnable::run);
+            () -> delay,
+            () -> Instant.ofEpochMilli(nowMs),
+            this::after);
+
+    private void after(long millis, Runnable task) {
+        if (millis == 0) {
+            task.run();
+        } else {
+            timers.add(task);
+        }
+    }
 
     private CompletableFuture<AppendResult> append(Batch batch) {
         entries.add(batch.getCommandsList().stream()
@@ -73,5 +87,17 @@ final class ProposalIntakeTest {
         assertThat(entries).containsExactly("a1", "a2");
         results.get(1).complete(new AppendResult.Applied(List.of(), CompletableFuture.completedFuture(null)));
         assertThat(entries).containsExactly("a1", "a2", "a1");
+    }
+
+    @Test
+    void smallProposalsWaitOnlyForTheIntervalIfTheMajorityIsDistant() {
+        delay = new NetworkDelay(TimeUnit.MILLISECONDS.toNanos(80));
+        List.of("a", "b", "c").forEach(router -> offer(router, 1, 1));
+        assertThat(entries).containsExactly("a1");
+
+        nowMs += 5;
+        assertThat(timers).hasSize(1);
+        timers.get(0).run();
+        assertThat(entries).containsExactly("a1", "b1 c1");
     }
 }

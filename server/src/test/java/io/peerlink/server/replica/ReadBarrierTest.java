@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
@@ -17,7 +18,16 @@ final class ReadBarrierTest {
     private final AtomicLong now = new AtomicLong();
     private final List<CompletableFuture<Long>> requests = new ArrayList<>();
     private final AppliedWaiters replica = new AppliedWaiters();
-    private final ReadBarrier barrier = new ReadBarrier(this::ask, replica::await, Runnable::run, now::get);
+    private final ReadBarrier barrier = new ReadBarrier(this::ask, replica::await, this::after, now::get);
+    private final List<Runnable> timers = new ArrayList<>();
+
+    private void after(long millis, Runnable task) {
+        if (millis == 0) {
+            task.run();
+        } else {
+            timers.add(task);
+        }
+    }
 
     private CompletableFuture<Long> ask() {
         requests.add(new CompletableFuture<>());
@@ -77,5 +87,30 @@ final class ReadBarrierTest {
         requests.get(1).complete(9L);
         assertThat(next).as("before the replica has the entry").isNotDone();
         assertThat(barrier.silentNanos()).isZero();
+    }
+
+    @Test
+    void pipelinesRequestsToADistantLeader() {
+        replica.advance(9);
+        var measured = barrier.await();
+        now.addAndGet(TimeUnit.MILLISECONDS.toNanos(80));
+        requests.get(0).complete(9L);
+        assertThat(measured).isCompleted();
+
+        var first = barrier.await();
+        var second = barrier.await();
+        assertThat(requests).as("within the interval").hasSize(2);
+        now.addAndGet(TimeUnit.MILLISECONDS.toNanos(10));
+        timers.remove(0).run();
+        now.addAndGet(TimeUnit.MILLISECONDS.toNanos(10));
+        var third = barrier.await();
+        assertThat(requests).hasSize(4);
+
+        requests.get(1).completeExceptionally(new NotLeaderException(Optional.empty()));
+        requests.get(2).complete(9L);
+        assertThat(List.of(first, second)).allMatch(CompletableFuture::isDone);
+        assertThat(third).as("it called after that request was sent").isNotDone();
+        requests.get(3).complete(9L);
+        assertThat(third).isCompleted();
     }
 }

@@ -12,11 +12,13 @@ import io.peerlink.server.config.ServerConfig;
 import io.peerlink.server.raft.CommandLog;
 import io.peerlink.server.raft.CommandLog.AppendResult;
 import io.peerlink.server.raft.FatalFault;
+import io.peerlink.server.raft.NetworkDelay;
 import io.peerlink.server.submit.CommandBatcher.Submission;
 import io.peerlink.statemachine.Formats;
 import io.peerlink.statemachine.Outcome;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -25,6 +27,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
@@ -63,6 +66,22 @@ final class CommandBatcherTest {
         log.completeNext();
 
         await().untilAsserted(() -> assertThat(log.sizes()).containsExactly(1, 2));
+    }
+
+    @Test
+    void smallBatchWaitsOnlyForTheIntervalIfTheMajorityIsDistant() {
+        log.delay = new NetworkDelay(TimeUnit.MILLISECONDS.toNanos(80));
+        batcher.close();
+        batcher = new CommandBatcher(
+                log, ConfigLoader.load(Optional.empty(), Map.of()).raft(), InstantSource.system());
+        batcher.start((fault, reason, cause) -> {});
+
+        for (int number = 1; number <= 3; number++) {
+            int expected = number;
+            batcher.submit(PEER, command(number), new Recorder(number));
+            await().untilAsserted(() -> assertThat(log.sizes()).hasSize(expected));
+        }
+        assertThat(batcher.load().entriesInFlight()).isEqualTo(3);
     }
 
     @Test
@@ -336,6 +355,7 @@ final class CommandBatcherTest {
         private final ConcurrentLinkedQueue<Batch> batches = new ConcurrentLinkedQueue<>();
         private final ConcurrentLinkedQueue<CompletableFuture<AppendResult>> results = new ConcurrentLinkedQueue<>();
         private final ConcurrentLinkedQueue<Batch> open = new ConcurrentLinkedQueue<>();
+        private volatile NetworkDelay delay = NetworkDelay.NONE;
 
         @Override
         public CompletableFuture<AppendResult> append(Batch batch) {
@@ -344,6 +364,11 @@ final class CommandBatcherTest {
             open.add(batch);
             batches.add(batch);
             return result;
+        }
+
+        @Override
+        public NetworkDelay networkDelay() {
+            return delay;
         }
 
         private List<Integer> sizes() {

@@ -2,6 +2,7 @@ package io.peerlink.server.raft.node;
 
 import io.peerlink.server.config.ServerConfig;
 import io.peerlink.server.identity.DataDirectory;
+import io.peerlink.server.raft.NetworkDelay;
 import io.peerlink.server.raft.election.LeaderContactTracker;
 import io.peerlink.server.raft.replication.CatchUpTracker;
 import io.peerlink.server.raft.replication.CheckpointSender;
@@ -158,13 +159,16 @@ public final class RaftSettings {
         RaftServerConfigKeys.Log.setAppendEntriesComposeEnabled(properties, false);
         RaftServerConfigKeys.Log.Appender.setWaitTimeMin(properties, TimeDuration.ZERO);
         GrpcConfigKeys.setFlowControlWindow(properties, SizeInBytes.valueOf("8MB"));
+        // The default of 8 requests would stall the pipeline between distant routers. Flow control bounds their bytes.
+        GrpcConfigKeys.Server.setLeaderOutstandingAppendsMax(properties, NetworkDelay.WINDOW_MAX);
         // Retry a follower quickly and indefinitely. The default waits up to 5 s between attempts.
         RaftServerConfigKeys.Log.Appender.setRetryPolicy(properties, "10ms,10, 300ms," + Integer.MAX_VALUE);
     }
 
     /** Sets Ratis' write limit above the windows for proposals and for the leader's own commands, so that Ratis refuses no entry. */
     private static void writes(RaftProperties properties, ServerConfig config) {
-        int batches = config.raft().batchesInFlight();
+        // Pipelining between distant routers can add the bytes of one more entry to a window.
+        int batches = config.raft().batchesInFlight() + 1;
         RaftServerConfigKeys.Write.setByteLimit(
                 properties, SizeInBytes.valueOf((2L * batches + 1) * ENTRY_BYTES_MAX.getSize()));
     }

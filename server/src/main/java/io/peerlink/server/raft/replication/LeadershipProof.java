@@ -1,8 +1,12 @@
 package io.peerlink.server.raft.replication;
 
 import io.peerlink.server.raft.LogUnavailableException;
+import io.peerlink.server.raft.NetworkDelayEstimator;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -16,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * (Ongaro, Consensus: Bridging Theory and Practice, section 6.4). Ratis 3.3.0 has such a check, but reuses its result until the commit
  * index advances, so a deposed leader kept serving stale reads.
  *
- * <p>Checks that arrive during a round share the next round, so at most two rounds exist. Thread-safe.
+ * <p>Checks that arrive during a round share the next round. If the majority is distant, rounds overlap ({@link NetworkDelay}). Thread-safe.
  */
 // Ratis workaround: stale-read
 public final class LeadershipProof {
@@ -26,7 +30,11 @@ public final class LeadershipProof {
     private final Predicate<Set<String>> isMajority;
     private final LongSupplier nanoTime;
     private final Map<String, Follower> followers = new HashMap<>();
-    private @Nullable Round current;
+    /** The rounds in flight, oldest first. */
+    private final ArrayDeque<Round> begun = new ArrayDeque<>();
+
+    private final NetworkDelayEstimator delay = new NetworkDelayEstimator();
+
     private @Nullable Round next;
 
     /** The appender of one follower. Its request ids increase monotonically. */
@@ -55,10 +63,7 @@ public final class LeadershipProof {
     /** Adds a follower, and replaces any previous one with the same id. */
     synchronized void add(String id, Follower follower) {
         followers.put(id, follower);
-        Round round = current;
-        if (round != null) {
-            round.firstRequestIds.put(follower, follower.ask());
-        }
+        begun.forEach(round -> round.firstRequestIds.put(follower, follower.ask()));
     }
 
     /** Completes once this router is proven to have been the leader after the call. Fails after {@value #LIMIT_MS} ms. */
@@ -70,10 +75,11 @@ public final class LeadershipProof {
 
     private synchronized Round round() {
         Round joined = next == null ? new Round() : next;
-        Round inFlight = current;
         // Abandon a round after the timeout, when all its callers have failed. It may never finish if a follower was
         // removed.
-        if (inFlight != null && nanoTime.getAsLong() - inFlight.sinceNanos < TimeUnit.MILLISECONDS.toNanos(LIMIT_MS)) {
+        long now = nanoTime.getAsLong();
+        begun.removeIf(round -> now - round.sinceNanos >= TimeUnit.MILLISECONDS.toNanos(LIMIT_MS));
+        if (begun.size() > delay.estimate().window()) {
             next = joined;
         } else {
             next = null;
@@ -89,31 +95,33 @@ public final class LeadershipProof {
             return;
         }
         round.sinceNanos = nanoTime.getAsLong();
-        current = round;
+        begun.add(round);
         followers.values().forEach(follower -> round.firstRequestIds.put(follower, follower.ask()));
     }
 
     /** Records that the follower accepted the request with this id from its current leader. */
     void accepted(String id, Follower follower, long number) {
-        Round proven;
+        List<Round> proven = new ArrayList<>();
         synchronized (this) {
-            Round round = current;
-            Long first = round == null ? null : round.firstRequestIds.get(follower);
-            if (round == null || first == null || number < first || !isCurrent(id, follower)) {
+            if (begun.isEmpty() || !isCurrent(id, follower)) {
                 return;
             }
-            round.accepted.add(id);
-            if (!isMajority.test(round.accepted)) {
-                return;
+            for (Round round : begun) {
+                Long first = round.firstRequestIds.get(follower);
+                if (first != null && number >= first) {
+                    round.accepted.add(id);
+                    if (isMajority.test(round.accepted)) {
+                        delay.add(round.sinceNanos, nanoTime.getAsLong());
+                        proven.add(round);
+                    }
+                }
             }
-            proven = round;
-            current = null;
-            if (next != null) {
+            if (begun.removeAll(proven) && next != null) {
                 begin(next);
                 next = null;
             }
         }
-        proven.proven.complete(null);
+        proven.forEach(round -> round.proven.complete(null));
     }
 
     @SuppressWarnings("ReferenceEquality") // a replacement with the same id restarts its request ids

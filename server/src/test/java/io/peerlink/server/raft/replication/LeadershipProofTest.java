@@ -122,4 +122,27 @@ final class LeadershipProofTest {
         proof.accepted("n3", n3, n3.build());
         proof.accepted("n4", n4, n4.build());
     }
+
+    @Test
+    void roundsOverlapIfTheMajorityIsDistant() {
+        CompletableFuture<Void> measured = proof.ask();
+        nanos.addAndGet(TimeUnit.MILLISECONDS.toNanos(80));
+        acceptAll();
+        assertThat(measured).isCompleted();
+
+        CompletableFuture<Void> first = proof.ask();
+        long early2 = n2.build();
+        long early3 = n3.build();
+        CompletableFuture<Void> second = proof.ask();
+        long late2 = n2.build();
+        long late3 = n3.build();
+
+        proof.accepted("n2", n2, early2);
+        proof.accepted("n3", n3, early3);
+        assertThat(first).isCompleted();
+        assertThat(second).isNotDone();
+        proof.accepted("n2", n2, late2);
+        proof.accepted("n3", n3, late3);
+        assertThat(second).isCompleted();
+    }
 }
