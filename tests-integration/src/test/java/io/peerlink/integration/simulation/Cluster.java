@@ -63,6 +63,8 @@ final class Cluster {
         this.databases = databases;
         this.bug = bug;
         this.raft = new RaftModel(scheduler, bug);
+        raft.setRoundTripNanos(plan.roundTripNanos());
+        network.separateRouters(plan.roundTripNanos() / 2);
         Random random = scheduler.random();
         raft.setCommitNanos((1 + random.nextInt(random.nextInt(3) == 0 ? 100 : 10)) * MILLI / 2);
         List<RouterAddress> addresses = new ArrayList<>();

@@ -39,7 +39,8 @@ final class ForgottenProbeTest {
     private static boolean isBack(long seed, Databases databases) {
         Scheduler scheduler = new Scheduler(seed, new Trace(null));
         Network network = new Network(scheduler, new Network.Conditions(MILLI, MILLI, 10, null));
-        Plan plan = new Plan(1, 1, 0, 0, 0, EnumSet.noneOf(Trouble.class), 0, Duration.ofDays(1), network.conditions());
+        Plan plan =
+                new Plan(1, 1, 0, 0, 0, EnumSet.noneOf(Trouble.class), 0, Duration.ofDays(1), network.conditions(), 0);
         Cluster cluster = new Cluster(plan, network, databases, null);
         VirtualPeer.Habits habits = new VirtualPeer.Habits(10, false, Integer.MAX_VALUE, 30_000, 600, 10);
         VirtualPeer peer = new VirtualPeer(

@@ -22,6 +22,7 @@ final class Network {
     private final Map<String, Host> hosts = new LinkedHashMap<>();
     private final Set<String> refused = new HashSet<>();
     private final List<VirtualConnection> connections = new ArrayList<>();
+    private long routerDistanceNanos;
 
     /**
      * The network conditions of one seed.
@@ -95,6 +96,15 @@ final class Network {
             }
         }
         return null;
+    }
+
+    /** Adds a constant delay in each direction between routers. */
+    void separateRouters(long oneWayNanos) {
+        routerDistanceNanos = oneWayNanos;
+    }
+
+    long routerDistanceNanos() {
+        return routerDistanceNanos;
     }
 
     long latency() {

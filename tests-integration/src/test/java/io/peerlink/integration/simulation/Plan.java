@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param troubleCount the number of faults
  * @param sessionsKept how long routers keep an idle session
  * @param conditions the network conditions
+ * @param roundTripNanos the round-trip time that distance adds between routers, at which they pipeline proposals and reads
  */
 record Plan(
         int routers,
@@ -26,7 +27,8 @@ record Plan(
         Set<Trouble> troubles,
         int troubleCount,
         Duration sessionsKept,
-        Network.Conditions conditions) {
+        Network.Conditions conditions,
+        long roundTripNanos) {
     private static final long MILLI = 1_000_000;
 
     /** The kinds of fault. */
@@ -78,6 +80,7 @@ record Plan(
                         (1 + random.nextInt(5)) * MILLI / 2,
                         (1 + random.nextInt(400)) * MILLI,
                         1 + random.nextInt(random.nextBoolean() ? 3 : 40),
-                        bug));
+                        bug),
+                random.nextInt(4) == 0 ? (20 + random.nextInt(80)) * MILLI : 0);
     }
 }

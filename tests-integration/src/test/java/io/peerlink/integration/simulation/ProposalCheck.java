@@ -1,6 +1,9 @@
 package io.peerlink.integration.simulation;
 
+import io.peerlink.log.v1.Batch;
 import io.peerlink.server.raft.CommandLog;
+import io.peerlink.server.raft.CommandLog.AppendResult;
+import io.peerlink.server.raft.NetworkDelay;
 import io.peerlink.statemachine.Outcome;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -8,6 +11,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 
 /** Checks in one router's process that proposals apply at most once and in order, and that each batch gets its own outcomes. */
 final class ProposalCheck {
@@ -48,6 +52,21 @@ final class ProposalCheck {
     }
 
     CommandLog watch(CommandLog log) {
+        CommandLog checked = checkOutcomes(log);
+        return new CommandLog() {
+            @Override
+            public CompletableFuture<AppendResult> append(Batch batch) {
+                return checked.append(batch);
+            }
+
+            @Override
+            public NetworkDelay networkDelay() {
+                return log.networkDelay();
+            }
+        };
+    }
+
+    private CommandLog checkOutcomes(CommandLog log) {
         return batch -> {
             long number = ++appended;
             return log.append(batch).whenComplete((result, failure) -> {

@@ -19,6 +19,7 @@ final class RaftModel {
     private long term;
     private long nextIndex;
     private long lastReplication;
+    private long roundTripNanos;
     private boolean steady;
     private long noMajorityUntil;
     private long commitNanos = 2_000_000;
@@ -82,6 +83,15 @@ final class RaftModel {
         commitNanos = nanos;
     }
 
+    /** Sets the round-trip time to a majority, which each commit and each proof of leadership takes in addition. */
+    void setRoundTripNanos(long nanos) {
+        roundTripNanos = nanos;
+    }
+
+    long roundTripNanos() {
+        return roundTripNanos;
+    }
+
     /** Turns off the occasional long delays of commits and followers. */
     void setSteady() {
         steady = true;
@@ -104,8 +114,9 @@ final class RaftModel {
     private void replicate(Entry entry) {
         uncommitted.add(entry);
         long most = !steady && scheduler.oneIn(40) ? 60 * commitNanos : commitNanos;
-        lastReplication =
-                Math.max(Math.max(lastReplication, noMajorityUntil), scheduler.now() + 100_000 + scheduler.upTo(most));
+        lastReplication = Math.max(
+                Math.max(lastReplication, noMajorityUntil),
+                scheduler.now() + roundTripNanos + 100_000 + scheduler.upTo(most));
         long inTerm = term;
         scheduler.at(lastReplication, () -> reachedMajority(entry, inTerm));
     }

@@ -8,6 +8,7 @@ import io.peerlink.log.v1.Proposal;
 import io.peerlink.server.raft.AppliedWaiters;
 import io.peerlink.server.raft.ApplyListener;
 import io.peerlink.server.raft.CommandLog;
+import io.peerlink.server.raft.CommandLog.AppendResult;
 import io.peerlink.server.raft.LocalReplica;
 import io.peerlink.server.raft.NotLeaderException;
 import io.peerlink.server.raft.RaftListener;
@@ -333,7 +334,7 @@ final class Replica implements CommandLog, LocalReplica {
         long term = servingTerm().orElse(0);
         long index = raft.isLeader(this, term) ? raft.size() - 1 : applied - 1;
         CompletableFuture<Long> proven = new CompletableFuture<>();
-        process.after(100_000 + scheduler().upTo(LAG_NANOS), () -> {
+        process.after(raft.roundTripNanos() + 100_000 + scheduler().upTo(LAG_NANOS), () -> {
             if (term == 0 || leadsTerm != term) {
                 proven.completeExceptionally(new NotLeaderException(otherLeaderAddress()));
             } else if (raft.isLeader(this, term) || raft.bug() == Bug.BARRIER_WITHOUT_PROOF) {

@@ -68,7 +68,7 @@ final class ServingRoutersTest {
             scheduler = new Scheduler(seed, new Trace(null));
             network = new Network(scheduler, new Network.Conditions(MILLI, MILLI, 10, bug));
             cluster = new Cluster(
-                    new Plan(3, 3, 0, 0, 0, Set.of(), 0, Duration.ofDays(1), network.conditions()),
+                    new Plan(3, 3, 0, 0, 0, Set.of(), 0, Duration.ofDays(1), network.conditions(), 0),
                     network,
                     DATABASES,
                     bug);

@@ -21,7 +21,7 @@ final class SlowHandshakeTest {
     private final Scheduler scheduler = new Scheduler(1, new Trace(null));
     private final Network network = new Network(scheduler, new Network.Conditions(1_000_000, 1_000_000, 10, null));
     private final Plan plan =
-            new Plan(1, 1, 0, 0, SECOND, EnumSet.noneOf(Trouble.class), 0, Duration.ofDays(1), network.conditions());
+            new Plan(1, 1, 0, 0, SECOND, EnumSet.noneOf(Trouble.class), 0, Duration.ofDays(1), network.conditions(), 0);
 
     private static final class RecordingObserver implements StreamObserver<RouterFrame> {
         private final List<RouterFrame.KindCase> frames = new ArrayList<>();

@@ -85,7 +85,7 @@ final class VirtualTunnels {
         private void receive(Runnable event) {
             long sent = Math.max(
                     scheduler.now(), silentUntil.getOrDefault(List.of(other.process.name(), process.name()), 0L));
-            lastArrival = Math.max(lastArrival, sent + network.latency());
+            lastArrival = Math.max(lastArrival, sent + network.routerDistanceNanos() + network.latency());
             incoming.add(event);
             process.at(lastArrival, () -> {
                 if (!ended) {

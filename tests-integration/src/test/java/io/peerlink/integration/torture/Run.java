@@ -72,7 +72,7 @@ final class Run implements AutoCloseable {
     Run(RunPlan plan) {
         this.plan = plan;
         Path directory = plan.directory();
-        ground = Environment.setUp(FaultCatalogue.needs(plan.faults()), plan.routers(), directory);
+        ground = Environment.setUp(plan.needs(), plan.routers(), directory);
         endpoint = new WebhookEndpoint(ground.harnessHost());
         cluster = LocalCluster.prepare(
                         plan.home(), ground.clusterDirectory(), places(plan, ground), config(plan, endpoint))
@@ -134,6 +134,9 @@ final class Run implements AutoCloseable {
                 .ifPresent(kept -> history.append(
                         Event.of(Kind.RETENTION, Op.NONE, -1, 0, 0).extra(kept.toNanos())));
         proxies.start();
+        if (!plan.roundTrip().isZero()) {
+            proxies.separateRouters(plan.roundTrip());
+        }
         cluster.start();
         stage.restoreCluster();
         try (JobProducer producer = plan.cast().hasQueue() ? new JobProducer(settings, history) : null;

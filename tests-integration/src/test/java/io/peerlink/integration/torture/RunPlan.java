@@ -1,12 +1,15 @@
 package io.peerlink.integration.torture;
 
 import io.peerlink.integration.torture.client.ClientSettings;
+import io.peerlink.integration.torture.environment.Environment;
 import io.peerlink.integration.torture.nemesis.FaultCatalogue;
 import io.peerlink.integration.torture.plant.Plant;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * The parameters of a run.
@@ -19,6 +22,7 @@ import java.util.Optional;
  * @param listeners how many of them never vote
  * @param cast the numbers of clients, peers and groups
  * @param paceMs a peer's pause between two requests
+ * @param roundTrip the round-trip time that the proxies add between routers
  * @param history the routers' {@code retention.history}, if the run should trim messages
  * @param faults the names of the faults to inject
  * @param plant the bug to plant
@@ -32,6 +36,7 @@ record RunPlan(
         int listeners,
         ClientSettings.Cast cast,
         int paceMs,
+        Duration roundTrip,
         Optional<Duration> history,
         List<String> faults,
         Optional<Plant> plant) {
@@ -50,6 +55,7 @@ record RunPlan(
                 0,
                 new ClientSettings.Cast(3, 4, 3, true),
                 suitablePaceMs(3),
+                Duration.ZERO,
                 Optional.empty(),
                 FaultCatalogue.names(),
                 Optional.empty());
@@ -66,6 +72,7 @@ record RunPlan(
                 0,
                 new ClientSettings.Cast(bug.needsQueue() ? 2 : 1, 4, 3, bug.needsQueue()),
                 10,
+                Duration.ZERO,
                 bug.history(),
                 bug.faults(),
                 Optional.of(bug));
@@ -82,6 +89,16 @@ record RunPlan(
 
     private static Path scratch(Path checkout) {
         return checkout.resolve("tests-integration/target/torture");
+    }
+
+    /** Returns the facilities that the run needs. */
+    Set<Environment.Need> needs() {
+        Set<Environment.Need> needs = EnumSet.noneOf(Environment.Need.class);
+        needs.addAll(FaultCatalogue.needs(faults));
+        if (!roundTrip.isZero()) {
+            needs.add(Environment.Need.PROXY);
+        }
+        return needs;
     }
 
     /** Returns whether the run schedules, cancels, erases and uses a webhook. */
@@ -115,6 +132,7 @@ record RunPlan(
                 + (routers - listeners) + (listeners > 0 ? " --listeners " + listeners : "")
                 + " --clients " + cast.clients() + " --peers " + cast.peersPerClient() + " --groups " + cast.groups()
                 + " --pace-ms " + paceMs
+                + (roundTrip.isZero() ? "" : " --round-trip-ms " + roundTrip.toMillis())
                 + history.map(kept -> " --history-seconds " + kept.toSeconds()).orElse("")
                 + (faults.isEmpty() ? " --faults none" : " --faults " + String.join(",", faults))
                 + plant.map(bug -> " --plant " + bug.name()).orElse("");

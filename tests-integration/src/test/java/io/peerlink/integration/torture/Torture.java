@@ -54,6 +54,9 @@ public final class Torture implements Callable<Integer> {
                     "shortest pause between a peer's requests (default: 20 or more, by the routers per processor; 10 with a plant)")
     private @Nullable Integer paceMs;
 
+    @Option(names = "--round-trip-ms", description = "round-trip time between routers (default 0)")
+    private int roundTripMs;
+
     @Option(names = "--history-seconds", description = "retention.history, so that the routers trim during the run")
     private @Nullable Integer historySeconds;
 
@@ -150,6 +153,7 @@ public final class Torture implements Callable<Integer> {
                         groups != null ? groups : cast.groups(),
                         cast.hasQueue()),
                 paceMs != null ? paceMs : bug.isPresent() ? usual.paceMs() : RunPlan.suitablePaceMs(routers),
+                Duration.ofMillis(roundTripMs),
                 historySeconds != null ? Optional.of(Duration.ofSeconds(historySeconds)) : usual.history(),
                 faults != null
                         ? faults.stream().filter(name -> !name.equals("none")).toList()

@@ -100,6 +100,7 @@ final class TortureIT {
                 0,
                 minute.cast(),
                 PACE_MS,
+                Duration.ZERO,
                 history,
                 faults,
                 minute.plant()));

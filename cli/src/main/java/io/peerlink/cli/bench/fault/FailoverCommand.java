@@ -11,6 +11,7 @@ import io.peerlink.cli.bench.support.BenchCluster;
 import io.peerlink.cli.bench.support.BenchEnvironment;
 import io.peerlink.cli.bench.support.Disruption;
 import io.peerlink.cli.bench.support.NamedServers;
+import io.peerlink.cli.bench.support.RoundTripOption;
 import io.peerlink.cli.bench.support.SyncLatency;
 import io.peerlink.cli.error.CliException;
 import io.peerlink.cli.error.ExitCode;
@@ -30,6 +31,7 @@ import java.util.stream.Collectors;
 import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
@@ -117,6 +119,9 @@ public final class FailoverCommand implements Callable<Integer> {
     @Option(names = "--keep", description = "keep the temporary directory with data and logs")
     private boolean keep;
 
+    @Mixin
+    private RoundTripOption roundTrip = new RoundTripOption();
+
     @Spec
     private @Nullable CommandSpec spec;
 
@@ -130,6 +135,7 @@ public final class FailoverCommand implements Callable<Integer> {
                     "--kills must be at least 1, --rate 1 to " + RATE_MAX + ", --warmup 0s to 1h",
                     "");
         }
+        roundTrip.check(true);
         Optional<Figures> earlier = Optional.ofNullable(compare).map(Figures::read);
         Optional<LoadPlot> drawing = Optional.ofNullable(plot).map(LoadPlot::new);
         boolean good = false;
@@ -137,6 +143,7 @@ public final class FailoverCommand implements Callable<Integer> {
         try (BenchCluster cluster = new BenchCluster("", keep, tls)) {
             BenchEnvironment environment = BenchEnvironment.here(
                     spec.root().version()[0], tls, Optional.of(SyncLatency.measure(cluster.directory())));
+            roundTrip.applyTo(cluster);
             FailoverBench.Plan plan = new FailoverBench.Plan(fault, kills, duration, rate, size, warmUp);
             FailoverBench.Result result = new FailoverBench(cluster, plan).run(this::printRound);
             report(result, environment, earlier);

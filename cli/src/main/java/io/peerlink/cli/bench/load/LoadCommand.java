@@ -3,6 +3,7 @@ package io.peerlink.cli.bench.load;
 import io.peerlink.cli.bench.support.BenchCluster;
 import io.peerlink.cli.bench.support.BenchEnvironment;
 import io.peerlink.cli.bench.support.NamedServers;
+import io.peerlink.cli.bench.support.RoundTripOption;
 import io.peerlink.cli.bench.support.SyncLatency;
 import io.peerlink.cli.error.CliException;
 import io.peerlink.cli.error.ExitCode;
@@ -20,6 +21,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
@@ -121,6 +123,9 @@ abstract class LoadCommand implements Callable<Integer> {
             description = "plot latency percentiles and throughput to FILE.svg or FILE.png")
     private @Nullable Path plot;
 
+    @Mixin
+    private RoundTripOption roundTrip = new RoundTripOption();
+
     @Spec
     private @Nullable CommandSpec spec;
 
@@ -169,6 +174,7 @@ abstract class LoadCommand implements Callable<Integer> {
     private LoadReport report(Workload plan) throws IOException, InterruptedException {
         CommonOptions options = CommonOptions.of(Objects.requireNonNull(spec));
         Optional<List<String>> given = NamedServers.in(Objects.requireNonNull(spec));
+        roundTrip.check(given.isEmpty());
         if (given.isPresent() && via.usesWebPort()) {
             require(webServers != null, "--web-servers", "given with --servers and --via http or websocket");
         } else {
@@ -188,6 +194,7 @@ abstract class LoadCommand implements Callable<Integer> {
             if (via.usesWebPort()) {
                 cluster.routers().withWeb();
             }
+            roundTrip.applyTo(cluster);
             cluster.start(TIMEOUT);
             LoadBench bench = new LoadBench(
                     cluster.routers().servers(),

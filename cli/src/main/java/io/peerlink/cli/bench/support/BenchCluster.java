@@ -10,13 +10,16 @@ import io.peerlink.client.RouterTrust;
 import io.peerlink.client.admin.ClusterClient;
 import io.peerlink.client.identity.Identity;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiFunction;
 
 /** Three voters and any listeners in a temporary directory. The directory is deleted on close and on Ctrl-C, but not after SIGKILL. */
 public final class BenchCluster implements AutoCloseable {
@@ -28,6 +31,7 @@ public final class BenchCluster implements AutoCloseable {
     private final LocalCluster cluster;
     private final Thread cleanUp;
     private final boolean keep;
+    private final List<DelayedLink> links = new ArrayList<>();
     private RouterTrust trust = RouterTrust.plainText();
     private boolean successful;
 
@@ -87,6 +91,23 @@ public final class BenchCluster implements AutoCloseable {
         }
     }
 
+    /** Delays the traffic between the routers by these round-trip times. Call it once, before {@link #start}. */
+    public void separate(BiFunction<LocalRouter, LocalRouter, Duration> roundTrips) throws IOException {
+        for (LocalRouter from : cluster.routers()) {
+            String config = Files.readString(from.config());
+            for (LocalRouter to : cluster.routers()) {
+                Duration roundTrip = from.equals(to) ? Duration.ZERO : roundTrips.apply(from, to);
+                if (!roundTrip.isZero()) {
+                    DelayedLink link = new DelayedLink(
+                            URI.create("tcp://" + to.raftAddress()).getPort(), roundTrip);
+                    links.add(link);
+                    config = config.replace('"' + to.raftAddress() + '"', '"' + HOST + ':' + link.port() + '"');
+                }
+            }
+            Files.writeString(from.config(), config);
+        }
+    }
+
     /** Starts the routers and waits until all have joined. A run with only two would be misleadingly fast. */
     public void start(Duration timeout) throws InterruptedException {
         cluster.start();
@@ -140,6 +161,7 @@ public final class BenchCluster implements AutoCloseable {
     @Override
     public void close() {
         cluster.close();
+        links.forEach(DelayedLink::close);
         Runtime.getRuntime().removeShutdownHook(cleanUp);
         if (keep || !successful) {
             System.err.println("data and logs are in " + directory);

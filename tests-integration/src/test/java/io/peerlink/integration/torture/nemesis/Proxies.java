@@ -6,6 +6,7 @@ import io.peerlink.integration.torture.environment.Environment;
 import io.peerlink.integration.torture.environment.Environment.Need;
 import io.peerlink.integration.torture.proxy.ProxyMain;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -55,6 +56,14 @@ public final class Proxies implements AutoCloseable {
     public void start() {
         processes.forEach(ControlledProcess::start);
         processes.forEach(ControlledProcess::awaitReady);
+    }
+
+    /** Delays the traffic between routers for the rest of the run. */
+    public void separateRouters(Duration roundTrip) {
+        if (processes.isEmpty()) {
+            throw new IllegalStateException("a round-trip time needs the proxies, which are not available");
+        }
+        order(Line.RAFT, "distance", roundTrip.toMillis() / 2);
     }
 
     /** Sends a command to all relays for one kind of connection, and returns the sum of the responses. */

@@ -68,7 +68,7 @@ final class Lane {
         } else if (count > 0) {
             long wait = troubles.delayNanos(direction) + holdNanos;
             holdNanos = 0;
-            lastDue = Math.max(lastDue, now + wait);
+            lastDue = Math.max(lastDue, now + troubles.distanceNanos() + wait);
             waiting.add(new Chunk(bytes.flip(), lastDue, wait > 0));
             waitingBytes += count;
         }

@@ -132,6 +132,7 @@ final class Relay implements AutoCloseable {
             case "delay-down" -> {
                 return delay(Direction.DOWN, value);
             }
+            case "distance" -> troubles.distance(value);
             case "hold" -> troubles.hold(value);
             case "half-close" -> {
                 return cutSome(false);

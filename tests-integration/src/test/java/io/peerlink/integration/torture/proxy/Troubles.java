@@ -9,6 +9,7 @@ import java.util.concurrent.TimeUnit;
 final class Troubles {
     private final Random random;
     private final Map<Direction, Long> delayNanos = new EnumMap<>(Direction.class);
+    private long distanceNanos;
     private long holdNanosMax;
     private long lastBegun;
     private long delayed;
@@ -38,6 +39,11 @@ final class Troubles {
         delayNanos.put(direction, TimeUnit.MILLISECONDS.toNanos(millis));
     }
 
+    /** Adds a delay to each direction that {@link #calm} does not end. */
+    void distance(long millis) {
+        distanceNanos = TimeUnit.MILLISECONDS.toNanos(millis);
+    }
+
     /** Delays the first bytes of each new connection by a random time, so that later connections overtake it. */
     void hold(long millisMax) {
         holdNanosMax = TimeUnit.MILLISECONDS.toNanos(millisMax);
@@ -45,6 +51,10 @@ final class Troubles {
 
     long delayNanos(Direction direction) {
         return delayNanos.getOrDefault(direction, 0L);
+    }
+
+    long distanceNanos() {
+        return distanceNanos;
     }
 
     /** How long a new connection's first bytes are held back. */
