@@ -1,4 +1,4 @@
-// A shop's back end, with three of its users played in the same process. docs/application.md explains how to run it.
+// A shop's back end, with three of its users played in the same process. README.md explains how to run it.
 import { randomUUID } from "node:crypto";
 import { EventEmitter, once } from "node:events";
 import { readFileSync } from "node:fs";

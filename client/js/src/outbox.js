@@ -2,7 +2,7 @@ import { fromRouter, outcomeUnknown, PeerLinkError, unavailable } from "./errors
 import { number, toSent } from "./messages.js";
 import { toScheduled } from "./schedules.js";
 
-const LARGE_FILES = "store the content elsewhere and send a reference; see Large files in docs/application.md";
+const LARGE_FILES = "store the content elsewhere and send a reference; see docs/large-files.md";
 
 /** @import { Outcomes, Outgoing } from "./wire.js" */
 

@@ -69,7 +69,7 @@ test("a timeout tells a written request from a waiting one, and leaves no hole i
 test("bounds the outbox in count and in bytes", async (t) => {
   const cluster = new FakeCluster();
   const client = await cluster.connect(t, { maxOutboxRequests: 2, maxOutboxBytes: 1500 });
-  await assert.rejects(client.send("bob", new Uint8Array(1001)), { code: "BODY_TOO_LARGE", hint: /Large files/ });
+  await assert.rejects(client.send("bob", new Uint8Array(1001)), { code: "BODY_TOO_LARGE", hint: /large-files\.md/ });
   const sends = [client.send("bob", new Uint8Array(900))];
   await assert.rejects(client.send("bob", new Uint8Array(900)), { code: "OUTBOX_FULL" });
   sends.push(client.send("bob", "b"));

@@ -131,7 +131,7 @@ def test_the_examples_of_the_readme_run(capsys):
 
     exec(source.replace('["http://localhost:7421"]', repr(URLS.split(","))), {})
 
-    assert capsys.readouterr().out.splitlines() == ["alice says build 117 is green", "DELIVERED", "{'square': 144}"]
+    assert capsys.readouterr().out.splitlines() == ["paula says build 117 is green", "DELIVERED", "{'square': 144}"]
 
 
 def test_a_job_moves_on_when_its_worker_is_killed_and_stays_while_a_handler_blocks(peer):

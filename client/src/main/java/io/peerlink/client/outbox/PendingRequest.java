@@ -73,7 +73,7 @@ public abstract sealed class PendingRequest {
         return new PeerLinkException(
                 ErrorCode.BODY_TOO_LARGE,
                 "the body is too large: " + size + " bytes (limit " + bytesMax + "; limits.body-bytes)",
-                "Store the content elsewhere and send a reference. See Large files in docs/application.md.",
+                "Store the content elsewhere and send a reference. See docs/large-files.md.",
                 false);
     }
 

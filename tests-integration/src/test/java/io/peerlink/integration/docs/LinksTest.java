@@ -65,8 +65,11 @@ final class LinksTest {
 
     /** Returns the README, the manual and the modules' own pages. */
     private static List<Path> pages() throws IOException {
-        try (Stream<Path> tree = Files.walk(Checkout.root(), 2)) {
-            return tree.filter(path -> path.toString().endsWith(".md")).toList();
+        try (Stream<Path> tree = Files.walk(Checkout.root(), 2);
+                Stream<Path> guide = Files.list(Checkout.root().resolve("docs/guide"))) {
+            return Stream.concat(tree, guide)
+                    .filter(path -> path.toString().endsWith(".md"))
+                    .toList();
         }
     }
 }

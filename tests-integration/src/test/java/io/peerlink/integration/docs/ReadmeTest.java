@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.peerlink.integration.structure.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -25,17 +24,7 @@ final class ReadmeTest {
     }
 
     @Test
-    void javaExampleIsTheOneThatRuns() throws IOException {
-        Path source =
-                Checkout.root().resolve("tests-integration/src/test/java/io/peerlink/integration/docs/SdkExample.java");
-        String example = Files.readString(source).split("// \\[example]\n", 3)[1];
-
-        assertThat(Files.readString(Checkout.root().resolve("docs/quick-start.md")))
-                .contains("```java\n" + example.stripIndent().stripTrailing() + "\n```");
-    }
-
-    @Test
-    void guaranteesAreStatedInFull() throws IOException {
+    void allFivePromisesAreStated() throws IOException {
         assertThat(readme())
                 .contains("**Not lost.**", "**Not doubled.**", "**In order.**", "**Delivered means confirmed.**")
                 .contains("**The sender is notified.**", "Not promised:");

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The application of docs/application.md, compiled and run against the packed npm package. */
+/** The shop in {@code client/js/example}, compiled and run against the packed npm package. */
 @Tag("parallel")
 @Tag("long")
 final class ExampleApplicationIT {

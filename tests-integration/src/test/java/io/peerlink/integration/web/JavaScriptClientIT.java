@@ -107,8 +107,8 @@ final class JavaScriptClientIT {
 
         assertThat(run("exec node --experimental-websocket example.mjs"))
                 .contains(
-                        "alice says build 117 is green",
-                        "alice~bob/1 was read",
+                        "judy says build 117 is green",
+                        "jack~judy/1 was read",
                         "thumbnail of cat.png",
                         "CANCELLED for erin",
                         "done by painter");

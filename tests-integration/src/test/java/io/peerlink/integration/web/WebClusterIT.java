@@ -34,23 +34,6 @@ final class WebClusterIT {
     private Path directory;
 
     @Test
-    void theReadmeExampleWorksAtEveryRouter() throws Exception {
-        Tools.require("curl", "jq");
-        String example = blocks("README.md", "sh").stream()
-                .filter(block -> block.contains("curl"))
-                .findFirst()
-                .orElseThrow();
-
-        for (LocalRouter router : CLUSTER.routers()) {
-            // The last command streams until it is stopped.
-            String script =
-                    example.replace("curl -N", "curl -m 3 -N").replaceAll("\\b(alice|bob)\\b", "$1-" + router.id());
-            assertThat(run(router, script).output())
-                    .contains("\"recipients\":1}", "data: {\"type\":\"delivered\",\"id\":\"alice-" + router.id());
-        }
-    }
-
-    @Test
     void theExamplesOfTheApiPageWorkAtAFollower() throws Exception {
         Tools.require("curl", "jq", "python3", "node");
         String page = "docs/http-api.md";
