@@ -6,8 +6,10 @@ import io.peerlink.integration.structure.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.MatchResult;
@@ -26,19 +28,20 @@ final class LinksTest {
 
     /** Returns the number of links. */
     static int checkAll(List<Path> pages) throws IOException {
+        Map<Path, Set<String>> anchorsByPage = new HashMap<>();
         int links = 0;
         for (Path page : pages) {
             String text = Files.readString(page);
             List<MatchResult> found = LINK.matcher(text).results().toList();
             for (MatchResult match : found) {
-                check(page, String.valueOf(match.group(1)));
+                check(page, String.valueOf(match.group(1)), anchorsByPage);
             }
             links += found.size();
         }
         return links;
     }
 
-    private static void check(Path page, String link) throws IOException {
+    private static void check(Path page, String link, Map<Path, Set<String>> anchorsByPage) throws IOException {
         String where = page + ": " + link;
         int hash = link.indexOf('#');
         String file = hash < 0 ? link : link.substring(0, hash);
@@ -46,7 +49,10 @@ final class LinksTest {
         assertThat(target).as(where).exists();
         if (hash >= 0) {
             String anchor = link.substring(hash + 1);
-            assertThat(anchors(target)).as(where).contains(anchor);
+            if (!anchorsByPage.containsKey(target)) {
+                anchorsByPage.put(target, anchors(target));
+            }
+            assertThat(anchorsByPage.get(target)).as(where).contains(anchor);
         }
     }
 

@@ -36,18 +36,20 @@ final class WebClusterIT {
     @Test
     void theExamplesOfTheApiPageWorkAtAFollower() throws Exception {
         Tools.require("curl", "jq", "python3", "node");
+        // A reader who comes from the README has already taken these names.
+        WebClient.of(CLUSTER.leader()).register("alice").register("bob");
         String page = "docs/http-api.md";
         String script = "set -e\n" + blocks(page, "sh").get(0)
                 + "python3 - <<'END'\n" + blocks(page, "python").get(0) + "END\n"
                 + "node --input-type=module - <<'END'\n" + blocks(page, "js").get(0) + "END\n"
                 + blocks("docs/services.md", "sh").get(0)
-                + "echo $ALICE";
+                + "echo $SAM";
 
         List<String> lines =
                 run(CLUSTER.follower(), script).assertStatus(0).output().lines().toList();
 
         assertThat(lines)
-                .contains("alice says build 117 is green", "bob DELIVERED", "building v1.4", "DELIVERED by bob");
+                .contains("sam says build 117 is green", "rita DELIVERED", "building v1.4", "DELIVERED by rita");
         try (WebSocketClient session = WebClient.of(CLUSTER.follower()).webSocket()) {
             blocks(page, "json")
                     .get(1)
