@@ -1,4 +1,4 @@
-"""Rewrites `docs/http-reference.md` from the router's OpenAPI document. With `--check`, only verifies that the page is current."""
+"""Rewrites `docs/http-reference.md` from the router's OpenAPI document. With `--check`, only compares the two."""
 
 import argparse
 import json
@@ -17,7 +17,8 @@ COMMAND = "python3 tests-integration/generate_http_reference.py"
 
 INTRODUCTION = f"""# HTTP reference
 
-This page lists every operation of the HTTP API. [HTTP API](http-api.md) explains how the operations work together, and has examples.
+This page lists every operation of the HTTP API. [HTTP API](http-api.md) explains how the operations work together,
+and has examples.
 
 - **Credentials.** A *peer token* is an [API token or a JWT](access.md), and an *operator token* is
   [signed with an operator's key](access.md#operator-tokens). Send either as `Authorization: Bearer TOKEN`.
@@ -28,8 +29,8 @@ This page lists every operation of the HTTP API. [HTTP API](http-api.md) explain
   changed nothing, unless its status is 424 or 504 or the problem has the field `lost`.
 - **Terms.** To *acknowledge* a message means to [confirm](concepts.md#inboxes-and-cursors) it.
 
-The page is generated from `openapi.json`, which every router serves at `/v1/openapi.json`. To change the page, edit that file in a
-checkout and run `{COMMAND}`.
+The page is generated from `openapi.json`, which every router serves at `/v1/openapi.json`. To change the page, edit that file
+in a checkout and run `{COMMAND}`.
 """
 
 

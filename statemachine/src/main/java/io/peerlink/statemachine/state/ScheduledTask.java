@@ -62,7 +62,7 @@ public record ScheduledTask(Type type, long timeMs, String name, long number, lo
         PURGE(16),
         /** Like {@link #PURGE}, without the configured delay. */
         URGENT_PURGE(17),
-        /** The next schedules that token {@code number} of sender {@code name} created are failed. */
+        /** Fails the next batch of the schedules that sender {@code name} created with its revoked token {@code number}. */
         REVOCATION(18),
         /** The migration to log format 15 continues in phase {@code number}, at the key that {@code peer} has in hex. */
         INDEXING(19),

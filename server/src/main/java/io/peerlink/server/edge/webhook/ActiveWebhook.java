@@ -124,7 +124,7 @@ final class ActiveWebhook {
         tasks.remove(task.peer());
     }
 
-    /** Records the result of a post. One that is settled, even by a rejection, ends the failures. */
+    /** Records the result of a post. A final response, even a rejection, resets the failure count. */
     void record(PostResult result, boolean settled, long nowMs) {
         failures = settled ? 0 : failures + 1;
         if (result.succeeded()) {
