@@ -145,11 +145,7 @@ public abstract sealed class PendingRequest {
 
     /** A request to send a message. */
     public static final class Sending extends PendingRequest {
-        /** The log format that added headers, replies and sends without receipts. */
-        private static final int METADATA_FORMAT = 12;
 
-        /** The log format that added schedules, and idempotency keys on sessions. */
-        private static final int APPLICATIONS_FORMAT = 14;
 
         private final CompletableFuture<SendReceipt> future = new CompletableFuture<>();
         private final @Nullable CompletableFuture<AcceptedSchedule> scheduled;
@@ -197,12 +193,7 @@ public abstract sealed class PendingRequest {
                     || !send.getInReplyTo().isEmpty()
                     || send.getNoReceipts()
                     || !send.getOrderKey().isEmpty()
-                    || needsApplicationsFormat();
-        }
-
-        private boolean needsApplicationsFormat() {
-            return hasKey() || send.hasSchedule();
-        }
+                    || hasKey() || send.hasSchedule(); }
 
         private boolean hasKey() {
             return !send.getIdempotencyKey().isEmpty();
@@ -210,10 +201,8 @@ public abstract sealed class PendingRequest {
 
         @Override
         void routerSupports(int format) {
-            withheld = hasMetadata()
-                    && (format < (needsApplicationsFormat() ? APPLICATIONS_FORMAT : METADATA_FORMAT)
-                            || RecentRequests.isTooNew(send, format));
-        }
+            withheld = RecentRequests.isTooNew(send, format);
+}
 
         @Override
         void addTo(Requests.Builder frame, @Nullable PendingRequest before) {
@@ -283,7 +272,7 @@ public abstract sealed class PendingRequest {
                             ? new PeerLinkException(
                                     ErrorCode.UPGRADE_PENDING,
                                     "the leader is too old for "
-                                            + (needsApplicationsFormat()
+                                            + (hasKey() || send.hasSchedule()
                                                     ? "idempotency keys and schedules"
                                                     : "headers, replies and sends without receipts"),
                                     "Retry when every router runs the new version.",

@@ -1,5 +1,7 @@
 package io.peerlink.client.outbox;
 
+import com.google.protobuf.Message;
+import io.peerlink.schema.RequestFormats;
 import io.peerlink.client.ErrorCode;
 import io.peerlink.client.PeerLinkException;
 import io.peerlink.protocol.v1.ClearReactionRequest;
@@ -23,28 +25,13 @@ import io.peerlink.protocol.v1.UpdateGroupRequest;
 import io.peerlink.protocol.v1.UpdateQueueRequest;
 import java.util.Set;
 
-/** Recognizes the requests that need log format 15 or 16. An older router would not know the call, or would silently ignore a field. */
+/** Keeps a request from a router that would not know the call, or would silently ignore a field. */
 public final class RecentRequests {
-    private static final int FORMAT = 15;
-    private static final Set<Class<?>> CALLS = Set.of(
-            ListChangesRequest.class,
-            EditMessageRequest.class,
-            SetReactionRequest.class,
-            ListOwnReactionsRequest.class,
-            SetMuteRequest.class);
-
-    private static final Set<Class<?>> CALLS_OF_16 = Set.of(
-            ClearReactionRequest.class,
-            ListInstanceLabelsRequest.class,
-            PutGroupRequest.class,
-            ListManagedGroupsRequest.class);
-
     private RecentRequests() {}
 
     /** Returns true if a router whose highest format is {@code format} must not get this session request or unary request. */
     public static boolean isTooNew(Object request, int format) {
-        return (format < FORMAT && (CALLS.contains(request.getClass()) || hasRecentField(request)))
-                || (format <= FORMAT && (CALLS_OF_16.contains(request.getClass()) || hasFieldOf16(request)));
+        return format < RequestFormats.NEWEST && request instanceof Message message && format < RequestFormats.neededByRouter(message);
     }
 
     /** Returns the error for a request that was withheld. */
@@ -56,35 +43,4 @@ public final class RecentRequests {
                 true);
     }
 
-    /** Only a timeline asks for the history by name, and it needs the revision in the response. */
-    private static boolean hasRecentField(Object call) {
-        return (call instanceof Request request && hasRecentSetting(request))
-                || (call instanceof GetHistoryRequest history
-                        && (history.getByName() || history.hasAfterSequence() || history.getStates()))
-                || (call instanceof UpdateGroupRequest group && (group.hasTitle() || group.hasRetentionMs()))
-                || (call instanceof UpdateQueueRequest queue && (queue.hasRetentionMs() || queue.getBlockOnDead()))
-                || (call instanceof Send send && !send.getOrderKey().isEmpty())
-                || (call instanceof PutUserRequest user && isUnlisted(user.getProfile()))
-                || (call instanceof SetWebhookRequest webhook && webhook.getUntilRead())
-                || (call instanceof CreateTokenRequest token
-                        && token.getScopesList().contains(TokenScope.SCOPE_SELF));
-    }
-
-    private static boolean hasFieldOf16(Object call) {
-        return (call instanceof PutUserRequest user && user.hasSuspended())
-                || (call instanceof CreateTokenRequest token
-                        && token.getScopesList().contains(TokenScope.SCOPE_INTERACT));
-    }
-
-    private static boolean hasRecentSetting(Request request) {
-        return !request.getCreateGroup().getTitle().isEmpty()
-                || request.getCreateGroup().getRetentionMs() != 0
-                || request.getCreateQueue().getSettings().getRetentionMs() != 0
-                || request.getCreateQueue().getSettings().getBlockOnDead()
-                || isUnlisted(request.getSetProfile().getProfile());
-    }
-
-    private static boolean isUnlisted(Profile profile) {
-        return profile.hasListed() && !profile.getListed();
-    }
 }

@@ -1,5 +1,7 @@
 package io.peerlink.client.outbox;
 
+import io.peerlink.protocol.v1.GetHistoryRequest;
+import io.peerlink.schema.RequestFormats;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.peerlink.client.ErrorCode;
@@ -48,6 +50,15 @@ final class RecentRequestsTest {
     }
 
     @Test
+void someFieldsNeedTheirFormatOnlyInSomeCases() {
+ assertThat(RequestFormats.neededByCluster(Profile.newBuilder().setListed(false).build())).isEqualTo(15);
+ assertThat(RequestFormats.neededByCluster(Profile.newBuilder().setListed(true).build())).isZero();
+ GetHistoryRequest byName = GetHistoryRequest.newBuilder().setByName(true).build();
+ assertThat(RequestFormats.neededByRouter(byName)).isEqualTo(15);
+ assertThat(RequestFormats.neededByCluster(byName)).isZero();
+}
+
+@Test
     void anOlderRouterDoesNotGetASuspensionThatItWouldIgnore() {
         for (Object request : List.of(
                 PutUserRequest.newBuilder().setSuspended(false).build(),

@@ -64,7 +64,7 @@ public final class CommandApplier {
 
     /** Starts the migrations for the formats that this entry brings into force. */
     public void migrate(int formatBefore) {
-        if (formatBefore < Formats.QUEUES_AND_CHAT && state.entry().hasQueuesAndChat()) {
+        if (formatBefore < Formats.QUEUES_AND_CHAT && state.entry().reached(Formats.QUEUES_AND_CHAT)) {
             new ConversationListMigration(state).listAfter("");
         }
         if (formatBefore < Formats.VERSION_0_4 && state.entry().reached(Formats.VERSION_0_4)) {

@@ -51,7 +51,7 @@ final class TickApplier {
         long reserve = rowsMax / 4;
         RecipientPager recipients = new RecipientPager(state, budget);
         MessageExpiry expiry = new MessageExpiry(state, recipients, budget);
-        if (state.entry().hasQueuesAndChat()) {
+        if (state.entry().reached(Formats.QUEUES_AND_CHAT)) {
             // Queue tasks run first because workers wait for them, but they may use only part of the budget.
             QueueApplier queues = new QueueApplier(state);
             boolean knowsOutages = state.entry().supports(Formats.APPLICATIONS) && command.getProposedAtMs() > 0;
@@ -84,7 +84,7 @@ final class TickApplier {
                 due -> reading.resume(due, budget, reserve));
         work(ScheduledTask.Type.EXPIRY, state.clockMs(), due -> budget.takeAbove(reserve), expiry::expire);
         long retainedMs = state.clockMs() - Math.max(0, command.getHistoryRetentionMs());
-        if (!state.entry().trimsByPlan()) {
+        if (!state.entry().reached(Formats.APPLICATIONS)) {
             HistoryTrimming trimming = new HistoryTrimming(state, recipients, budget);
             work(ScheduledTask.Type.RETENTION, retainedMs, due -> budget.take(), due -> trimming.trim(due, retainedMs));
         }
@@ -110,7 +110,7 @@ final class TickApplier {
                         new ReceiptExpiry(state, budget, cutoffMs)::expire);
             }
         }
-        if (state.entry().hasQueuesAndChat()) {
+        if (state.entry().reached(Formats.QUEUES_AND_CHAT)) {
             work(ScheduledTask.Type.REPLY, retainedMs, due -> budget.take(), state.replies()::expire);
             ConversationListMigration migration = new ConversationListMigration(state);
             work(

@@ -61,21 +61,11 @@ public final class EntryState {
         }
 
         /**
-         * Returns true if the cluster has reached {@link Formats#QUEUES_AND_CHAT}. Every later entry must maintain that format's counts and
-         * indexes, regardless of its own format.
+         * Returns true if this entry or any earlier one has this format. Use it for a count or an index that every later entry must
+         * maintain, because an entry of an older format can still follow the raise.
          */
-        public boolean hasQueuesAndChat() {
-            return clusterFormat >= Formats.QUEUES_AND_CHAT;
-        }
-
-        /** Returns true if the cluster has reached this format, regardless of the entry's own. */
         public boolean reached(int least) {
             return clusterFormat >= least;
-        }
-
-        /** Returns true if only {@code Trim} commands delete history. This too depends on the cluster format, not on the entry's own. */
-        public boolean trimsByPlan() {
-            return clusterFormat >= Formats.APPLICATIONS;
         }
     }
 
@@ -104,7 +94,7 @@ public final class EntryState {
         this.taskQueue = new TaskQueue(
                 transaction, memory.taskProgress(), entry.position().index());
         this.messages = new Messages(transaction, entry, clockMs, taskQueue);
-        this.queues = new Queues(transaction, entry.trimsByPlan());
+        this.queues = new Queues(transaction, entry.reached(Formats.APPLICATIONS));
         this.replies = new Replies(transaction, taskQueue, clockMs);
         this.sessions = new Sessions(transaction, taskQueue, memory.sharedInboxes());
         this.groups = new Groups(transaction, entry, memory.members(), inboxes, clockMs);

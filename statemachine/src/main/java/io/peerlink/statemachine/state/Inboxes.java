@@ -1,5 +1,6 @@
 package io.peerlink.statemachine.state;
 
+import io.peerlink.statemachine.Formats;
 import io.peerlink.statemachine.Effect;
 import io.peerlink.statemachine.store.KeyCodec;
 import io.peerlink.statemachine.store.Transaction;
@@ -53,7 +54,7 @@ public final class Inboxes {
     /** Records that messages in the peer's inbox ended without delivery. */
     public void messagesEnded(String peer) {
         withEnded.add(peer);
-        if (entry.trimsByPlan()) {
+        if (entry.reached(Formats.APPLICATIONS)) {
             of(peer).messagesEnded();
         }
     }

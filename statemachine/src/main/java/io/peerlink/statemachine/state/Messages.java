@@ -1,5 +1,6 @@
 package io.peerlink.statemachine.state;
 
+import io.peerlink.statemachine.Formats;
 import io.peerlink.state.v1.ConversationRecord;
 import io.peerlink.state.v1.MessageRun;
 import io.peerlink.statemachine.store.KeyCodec;
@@ -44,7 +45,7 @@ public final class Messages {
     /** Returns the lowest sequence that may still be stored. */
     public long floor(String conversation) {
         long trimmedByTicks = of(conversation).firstSequence();
-        return entry.trimsByPlan() ? Floors.of(transaction, conversation, trimmedByTicks) : trimmedByTicks;
+        return entry.reached(Formats.APPLICATIONS) ? Floors.of(transaction, conversation, trimmedByTicks) : trimmedByTicks;
     }
 
     /** Returns the last run that starts at or before the sequence, or null. */

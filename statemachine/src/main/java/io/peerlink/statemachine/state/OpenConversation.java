@@ -1,5 +1,6 @@
 package io.peerlink.statemachine.state;
 
+import io.peerlink.statemachine.Formats;
 import com.google.protobuf.ByteString;
 import io.peerlink.log.v1.SendMessage;
 import io.peerlink.state.v1.ConversationRecord;
@@ -144,7 +145,7 @@ public final class OpenConversation {
         MessageRun.Builder open = run;
         long first = lastSequence + 1;
         lastSequence += bodies.size();
-        if (entry.hasQueuesAndChat()) {
+        if (entry.reached(Formats.QUEUES_AND_CHAT)) {
             activity.appended(sender, first, clockMs);
         }
         changed = true;
@@ -192,7 +193,7 @@ public final class OpenConversation {
         if (!holdsJobs) {
             taskQueue.putExpiries(conversation, runFirst, expiries);
         }
-        if (!entry.trimsByPlan()) {
+        if (!entry.reached(Formats.APPLICATIONS)) {
             taskQueue.put(new ScheduledTask(ScheduledTask.Type.RETENTION, clockMs, conversation, runFirst));
         }
         run = null;

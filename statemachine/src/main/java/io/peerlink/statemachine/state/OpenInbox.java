@@ -60,7 +60,7 @@ public final class OpenInbox {
 
     OpenInbox(String peer, CursorRecord stored, EntryState.Entry entry) {
         this.countsReceipts = entry.supports(Formats.TOKENS_AND_HEADERS);
-        this.countsGroups = entry.hasQueuesAndChat();
+        this.countsGroups = entry.reached(Formats.QUEUES_AND_CHAT);
         this.waitingGroupMessages = stored.getWaitingGroupMessages();
         this.waitingGroupBytes = stored.getWaitingGroupBytes();
         this.listPosition = stored.getListPosition();
@@ -68,7 +68,7 @@ public final class OpenInbox {
         this.waitingReceipts = stored.getWaitingReceipts();
         this.expiryScheduled = stored.getReceiptExpiryScheduled();
         this.endingsBelow =
-                entry.trimsByPlan() && stored.getEndingsBelow() == 0 ? stored.getHead() + 1 : stored.getEndingsBelow();
+                entry.reached(Formats.APPLICATIONS) && stored.getEndingsBelow() == 0 ? stored.getHead() + 1 : stored.getEndingsBelow();
         this.peer = peer;
         this.closed = stored.getClosed();
         this.head = stored.getHead();

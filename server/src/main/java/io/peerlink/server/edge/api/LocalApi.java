@@ -26,7 +26,7 @@ import io.peerlink.server.edge.outbox.OutboxHandler;
 import io.peerlink.server.edge.protocol.AccessChanges;
 import io.peerlink.server.edge.protocol.FrameMapper;
 import io.peerlink.server.edge.protocol.OperatorChanges;
-import io.peerlink.server.edge.protocol.RecentFields;
+import io.peerlink.schema.RequestFormats;
 import io.peerlink.server.edge.protocol.RouterException;
 import io.peerlink.server.edge.query.ExportQueries;
 import io.peerlink.server.edge.query.OperatorQueries;
@@ -549,10 +549,7 @@ public final class LocalApi implements ClientApi, BackupApi {
 
     /** Throws {@code UPGRADE_PENDING} if the request has a field that the cluster format cannot carry yet. */
     public void requireFormatOfFields(Message request) {
-        int needed = RecentFields.formatOf(request);
-        if (needed > Formats.BASELINE) {
-            UnaryAdmission.requireFormat(context.format(), needed);
-        }
+        if (context.format().inForce() < Formats.NEWEST) { UnaryAdmission.requireFormat(context.format(), RequestFormats.neededByCluster(request)); }
     }
 
     public SessionDrain drain() {

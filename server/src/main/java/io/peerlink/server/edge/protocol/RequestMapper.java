@@ -1,5 +1,6 @@
 package io.peerlink.server.edge.protocol;
 
+import io.peerlink.schema.RequestFormats;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.MessageLite;
 import io.peerlink.log.v1.CreateGroup;
@@ -153,32 +154,7 @@ public final class RequestMapper {
 
     /** The lowest log format that can carry this caller's request. */
     public static int formatOf(Principal caller, io.peerlink.protocol.v1.Request request) {
-        if (Permissions.needsInvitation(caller, request)) {
-            return Formats.VERSION_0_5;
-        }
-        if (RecentFields.areUsedBy(request)) {
-            return Formats.VERSION_0_4;
-        }
-        return switch (request.getKindCase()) {
-            case SEND -> formatOf(request.getSend());
-            case CREATE_QUEUE -> request.getCreateQueue().getPaused() ? Formats.APPLICATIONS : Formats.QUEUES_AND_CHAT;
-            case REJECT_DELIVERY, SET_PROFILE, HIDE_PRESENCE -> Formats.QUEUES_AND_CHAT;
-            case EXPIRE_DELIVERIES -> Formats.SESSION_DELIVERY;
-            case CREATE_GROUP ->
-                request.getCreateGroup().getSharedHistory()
-                                || request.getCreateGroup().getAnnouncements()
-                        ? Formats.APPLICATIONS
-                        : Formats.BASELINE;
-            case JOIN_GROUP, LEAVE_GROUP, MARK_READ, CHANGE_GROUP, SET_BLOCKED, PUBLISH_KEYS, KIND_NOT_SET ->
-                Formats.BASELINE;
-        };
-    }
-
-    private static int formatOf(Send send) {
-        if (!send.getIdempotencyKey().isEmpty() || send.hasSchedule()) {
-            return Formats.APPLICATIONS;
-        }
-        return MetadataMapper.isPresent(send) || send.getNoReceipts() ? Formats.TOKENS_AND_HEADERS : Formats.BASELINE;
+        return Permissions.needsInvitation(caller, request) ? Formats.VERSION_0_5 : Math.max(Formats.BASELINE, RequestFormats.neededByCluster(request));
     }
 
     /** Returns the number of sequences that a client request consumes. */

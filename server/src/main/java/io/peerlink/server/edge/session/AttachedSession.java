@@ -226,8 +226,8 @@ final class AttachedSession implements DeliverySink {
     }
 
     private boolean isTooNew(Request request) {
-        int needed = RequestMapper.formatOf(principal, request);
-        return needed > Formats.BASELINE && needed > context.format().inForce();
+        int inForce = context.format().inForce();
+return inForce < Formats.NEWEST && inForce < RequestMapper.formatOf(principal, request);
     }
 
     private void submit(Requests frame, Optional<Rejection> overdrawn) {

@@ -92,7 +92,7 @@ public final class SubmitHandler {
         Request request = submit.getRequest();
         String peer = Permissions.require(caller, Permissions.scopeOf(request));
         validate(submit);
-        admission.requireFormat(RequestMapper.formatOf(caller, request));
+        admission.requireFormat(() -> RequestMapper.formatOf(caller, request));
         long kibTooLarge = RequestMapper.kibTooLarge(request, bodyBytesMax);
         PeerQuota quota = request.hasSend() ? admission.admit(peer, 1 + kibTooLarge, 0) : admission.admit(peer, 0, 1);
         observer.requested(1);

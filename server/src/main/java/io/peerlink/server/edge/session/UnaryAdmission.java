@@ -1,5 +1,6 @@
 package io.peerlink.server.edge.session;
 
+import java.util.function.IntSupplier;
 import io.peerlink.protocol.v1.ErrorCode;
 import io.peerlink.server.config.ServerConfig;
 import io.peerlink.server.edge.EdgeObserver;
@@ -56,7 +57,10 @@ public final class UnaryAdmission {
         requireFormat(clusterFormat, format);
     }
 
-    /** Like {@link #requireFormat(int)}, for callers that need no other admission check. */
+    /** Like {@link #requireFormat(int)}, but computes the format only if the cluster does not have the newest. */
+public void requireFormat(IntSupplier format) { if (clusterFormat.inForce() < Formats.NEWEST) { requireFormat(format.getAsInt()); } }
+
+/** Like {@link #requireFormat(int)}, for callers that need no other admission check. */
     public static void requireFormat(ClusterFormat cluster, int format) {
         if (cluster.inForce() < format) {
             throw new RouterException(ErrorMapper.upgradePending(format, cluster));

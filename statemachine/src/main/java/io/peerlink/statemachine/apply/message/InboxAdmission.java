@@ -1,5 +1,6 @@
 package io.peerlink.statemachine.apply.message;
 
+import io.peerlink.statemachine.Formats;
 import com.google.protobuf.ByteString;
 import io.peerlink.log.v1.ChatCommand;
 import io.peerlink.log.v1.SendMessage;
@@ -70,7 +71,7 @@ final class InboxAdmission {
     }
 
     private boolean isCharged(long addedMessages, long addedBytes) {
-        return state.entry().hasQueuesAndChat()
+        return state.entry().reached(Formats.QUEUES_AND_CHAT)
                 && (reaches(2 * (inbox.waitingMessages() + addedMessages), request.getInboxMax())
                         || reaches(2 * (inbox.waitingBytes() + addedBytes), request.getInboxBytesMax()));
     }

@@ -1,5 +1,6 @@
 package io.peerlink.statemachine.apply.message;
 
+import io.peerlink.statemachine.Formats;
 import io.peerlink.state.v1.MessageSpan;
 import io.peerlink.state.v1.ReceiptKind;
 import io.peerlink.statemachine.Conversations;
@@ -162,7 +163,7 @@ public final class PassedMessages {
         conversations.forEach((conversation, passed) -> {
             long upTo = passed.ranges.get(passed.ranges.size() - 1).last();
             Marks.Step step = new Marks.Step(upTo, state.clockMs());
-            if (state.entry().trimsByPlan()) {
+            if (state.entry().reached(Formats.APPLICATIONS)) {
                 // The planner deletes the previous watermark, so a confirmation reads neither it nor the floor.
                 Marks.DELIVERED.add(transaction, conversation, peer, step);
             } else {

@@ -183,7 +183,7 @@ public final class SendMessageApplier {
         String conversation = request.getReplyToConversation();
         if (request.getReplyToSequence() > 0
                 && conversation.indexOf(0) < 0
-                && state.entry().hasQueuesAndChat()) {
+                && state.entry().reached(Formats.QUEUES_AND_CHAT)) {
             state.replies()
                     .add(
                             new Replies.Request(route.to(), conversation, request.getReplyToSequence()),
@@ -201,7 +201,7 @@ public final class SendMessageApplier {
     public int countWithSameResult(String sender, SendMessage request, List<ByteString> bodies) {
         boolean limited = bodies.size() > 1
                 && (request.getInboxMax() != 0 || request.getInboxBytesMax() != 0)
-                && state.entry().hasQueuesAndChat()
+                && state.entry().reached(Formats.QUEUES_AND_CHAT)
                 && state.nameKind(request.getTo()) == NameKind.PEER;
         return limited
                 ? new InboxAdmission(state, state.inboxes().of(request.getTo()), sender, request)

@@ -79,7 +79,7 @@ public final class TokenApplier {
     }
 
     public Outcome revoke(RevokeToken command) {
-        boolean byOperator = !command.getOperator().isEmpty() && state.entry().hasQueuesAndChat();
+        boolean byOperator = !command.getOperator().isEmpty() && state.entry().reached(Formats.QUEUES_AND_CHAT);
         Rejection refusal = byOperator ? null : Callers.refusal(state, command.getCaller());
         if (refusal != null) {
             return new Outcome.Refused(refusal);

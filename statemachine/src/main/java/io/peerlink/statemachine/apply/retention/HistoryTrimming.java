@@ -1,5 +1,6 @@
 package io.peerlink.statemachine.apply.retention;
 
+import io.peerlink.statemachine.Formats;
 import io.peerlink.statemachine.apply.shared.RowBudget;
 import io.peerlink.statemachine.state.EntryState;
 import io.peerlink.statemachine.state.Interval;
@@ -47,7 +48,7 @@ public final class HistoryTrimming {
         }
         budget.chargeFor(row);
         StoredRun run = new StoredRun(row);
-        OpenQueue queue = state.entry().hasQueuesAndChat() ? state.queues().find(due.name()) : null;
+        OpenQueue queue = state.entry().reached(Formats.QUEUES_AND_CHAT) ? state.queues().find(due.name()) : null;
         ScheduledTask next = queue == null ? nextCheck(due, run, retainedMs) : trimJobs(queue, due, run, retainedMs);
         if (next != null) {
             state.taskQueue().put(next);

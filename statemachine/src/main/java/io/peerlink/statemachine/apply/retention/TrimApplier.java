@@ -34,7 +34,7 @@ public final class TrimApplier {
     }
 
     public Outcome apply(Trim command) {
-        if (!state.entry().trimsByPlan()
+        if (!state.entry().reached(Formats.APPLICATIONS)
                 || command.getNumber() != Floors.sweep(transaction).getTrims() + 1) {
             return new Outcome.Trimmed(false);
         }
