@@ -30,7 +30,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Creates and revokes API tokens, and registers peers that have no key.
  *
- * <p>The leader generates a token and returns it once; only its hash enters the log. Every method throws, or fails
+ * <p>The serving router generates a token and returns it once; only its hash enters the log. Every method throws, or fails
  * with, {@link RouterException}. Thread-safe.
  */
 public final class TokenHandler {
