@@ -22,6 +22,7 @@
     <module>server</module>
     <module>server/testkit</module>
     <module>cli</module>
+    <module>cli/bench</module>
     <module>bin</module>
     <module>tests-integration</module>
   </modules>
@@ -94,6 +95,7 @@
       <dependency><groupId>io.peerlink</groupId><artifactId>peerlink-client</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.peerlink</groupId><artifactId>peerlink-server</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.peerlink</groupId><artifactId>peerlink-cli</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.peerlink</groupId><artifactId>peerlink-bench</artifactId><version>${project.version}</version></dependency>
 
       <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-server</artifactId><version>${ratis.version}</version></dependency>
       <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-grpc</artifactId><version>${ratis.version}</version></dependency>

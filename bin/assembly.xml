@@ -48,6 +48,7 @@
       <outputDirectory>lib</outputDirectory>
       <excludes>
         <exclude>io.peerlink:peerlink-cli</exclude>
+        <exclude>io.peerlink:peerlink-bench</exclude>
         <exclude>info.picocli</exclude>
         <exclude>org.jline</exclude>
         <exclude>me.tongfei</exclude>
@@ -66,6 +67,7 @@
       <outputDirectory>lib/cli</outputDirectory>
       <includes>
         <include>io.peerlink:peerlink-cli</include>
+        <include>io.peerlink:peerlink-bench</include>
         <include>info.picocli</include>
         <include>org.jline</include>
         <include>me.tongfei</include>

@@ -14,6 +14,7 @@
   <dependencies>
     <dependency><groupId>io.peerlink</groupId><artifactId>peerlink-server</artifactId></dependency>
     <dependency><groupId>io.peerlink</groupId><artifactId>peerlink-cli</artifactId></dependency>
+    <dependency><groupId>io.peerlink</groupId><artifactId>peerlink-bench</artifactId></dependency>
   </dependencies>
 
   <build>

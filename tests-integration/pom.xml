@@ -19,6 +19,7 @@
     <dependency><groupId>io.peerlink</groupId><artifactId>peerlink-client</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.peerlink</groupId><artifactId>peerlink-server</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.peerlink</groupId><artifactId>peerlink-cli</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>io.peerlink</groupId><artifactId>peerlink-bench</artifactId><scope>test</scope></dependency>
     <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.junit.platform</groupId><artifactId>junit-platform-launcher</artifactId><scope>test</scope></dependency>
     <!-- Makes up bad input, and keeps what was bad once. -->

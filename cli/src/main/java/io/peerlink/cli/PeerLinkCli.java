@@ -1,7 +1,8 @@
 package io.peerlink.cli;
 
+import java.util.ArrayList;
 import io.peerlink.cli.HelpTexts.CommandGroup;
-import io.peerlink.cli.bench.BenchCommand;
+
 import io.peerlink.cli.command.admin.AdminCommand;
 import io.peerlink.cli.command.admin.ConsoleCommand;
 import io.peerlink.cli.command.admin.OperatorCommand;
@@ -147,16 +148,14 @@ public final class PeerLinkCli {
                     List.of(TokenCommand.class, RotateKeyCommand.class, ExportCommand.class, EraseCommand.class)),
             new CommandGroup(
                     "Operate a cluster",
-                    List.of(
-                            ClusterCommand.class,
+                    withBench(ClusterCommand.class,
                             AdminCommand.class,
                             OperatorCommand.class,
                             ConsoleCommand.class,
                             ConfigCommand.class,
                             TopCommand.class,
                             DoctorCommand.class,
-                            TlsCommand.class,
-                            BenchCommand.class)),
+                            TlsCommand.class)),
             new CommandGroup("Help", List.of(AutoComplete.GenerateCompletion.class, HelpCommand.class)));
 
     private static final List<Class<?>> COMMANDS =
@@ -168,7 +167,18 @@ public final class PeerLinkCli {
     @Mixin(name = CommonOptions.MIXIN)
     private final CommonOptions options = new CommonOptions();
 
-    public static void main(String[] args) {
+    /** Adds {@code bench} if its module is on the class path, as it is in the distribution. That module depends on this one. */
+private static List<Class<?>> withBench(Class<?>... commands) {
+ List<Class<?>> all = new ArrayList<>(List.of(commands));
+ try {
+  all.add(Class.forName("io.peerlink.cli.bench.BenchCommand", false, PeerLinkCli.class.getClassLoader()));
+  return all;
+ } catch (ClassNotFoundException e) {
+  return all;
+ }
+}
+
+public static void main(String[] args) {
         SLF4JBridgeHandler.removeHandlersForRootLogger();
         SLF4JBridgeHandler.install();
         int result = execute(args);

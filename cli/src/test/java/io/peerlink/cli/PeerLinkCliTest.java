@@ -59,24 +59,6 @@ final class PeerLinkCliTest {
                 .contains("hint: create one with peerlink operator init");
         assertThat(errorsOf("register", "new-keys-are-made-after-this", "--invite-file", "/nonexistent"))
                 .contains("error: USAGE cannot read the invite code from /nonexistent");
-        assertThat(errorsOf("bench", "failover", "--servers", "127.0.0.1:1"))
-                .contains(
-                        "error: USAGE failover stops routers, so it runs only on its own temporary cluster",
-                        "hint: omit --servers");
-    }
-
-    @Test
-    void benchOnlineNamesTheInvalidOption() {
-        assertThat(errorsOf("bench", "online", "--users", "1")).contains("USAGE --users must be 2 to");
-        assertThat(errorsOf("bench", "online", "--storm-users", "5"))
-                .contains("USAGE --storm-users needs --fault storm");
-        assertThat(errorsOf("bench", "online", "--fault", "storm", "--storm-users", "1001"))
-                .contains("USAGE --storm-users must be 1 to --users");
-        assertThat(errorsOf("bench", "online", "--duration", "0s")).contains("USAGE --duration must be 1s to 1h");
-        assertThat(errorsOf("bench", "online", "--rate", "20000", "--duration", "1h"))
-                .contains("hint: lower --rate");
-        assertThat(errorsOf("bench", "online", "--users", "2", "--distribution", "/nonexistent"))
-                .contains("USAGE --distribution /nonexistent must contain bin/peerlink-server");
     }
 
     @Test

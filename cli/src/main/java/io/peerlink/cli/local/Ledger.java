@@ -1,4 +1,4 @@
-package io.peerlink.cli.bench.support;
+package io.peerlink.cli.local;
 
 import io.peerlink.client.MessageId;
 import java.util.ArrayList;

@@ -5,7 +5,7 @@ import io.peerlink.cli.bench.load.LoadMeter;
 import io.peerlink.cli.bench.support.BenchCluster;
 import io.peerlink.cli.bench.support.DiskWatch;
 import io.peerlink.cli.bench.support.Disruption;
-import io.peerlink.cli.bench.support.Ledger;
+import io.peerlink.cli.local.Ledger;
 import io.peerlink.cli.bench.support.Pacer;
 import io.peerlink.cli.local.LocalCluster;
 import io.peerlink.cli.local.LocalRouter;
