@@ -122,6 +122,18 @@ public final class PeerLinkServer implements AutoCloseable {
 
     private record Part(String name, AutoCloseable closeable) {}
 
+private record Threads(ThreadPoolExecutor work, ThreadPoolExecutor queries, ScheduledThreadPoolExecutor timer) {}
+
+/** The path of a command into the log. {@code own} submits the leader's own commands, and {@code batcher} those of the clients. */
+private record Replication(AgreedClock clock, ClusterFormat format, ClusterLog log, CommandBatcher batcher, CommandBatcher own) {}
+
+/** The components that work only while this router leads. */
+private record LeaderTasks(FormatRaiser raiser, Ticker ticker, Sweeper sweeper, ReplicaAgreement agreement, PurgeCoordinator purges, WebhookDispatcher webhooks) {}
+
+/** The components that serve clients. */
+private record Edge(EdgeContext context, AdapterContext adapters, RelayApi relay, SessionRelay api, ServingDuties clients, EdgeServer grpc) {}
+
+
     private PeerLinkServer(ServerConfig config, boolean join, Halt halt, boolean embedded) throws IOException {
         this.halt = halt;
         this.embedded = embedded;
@@ -195,6 +207,32 @@ public final class PeerLinkServer implements AutoCloseable {
 
     private void assemble(ServerConfig config, LeaderDuties duties) throws IOException {
         Optional<MonitoringServer> http = monitoring(config).map(opened -> part("http", opened));
+        Threads threads = createThreads();
+        RouterMeters meters = part("metrics", new RouterMeters(config, raft));
+        Replication replication = createReplication(config, meters);
+        Dispatcher dispatcher = part("dispatch", new Dispatcher(raft));
+        LeaderTasks tasks = createLeaderTasks(config, replication, threads);
+        EdgeContext context = createEdgeContext(config, replication, dispatcher, threads, meters);
+        OperatorList operators = OperatorList.of(config);
+        Edge edge = createEdge(context, replication, access(config, replication.log(), meters, operators, tasks.purges(), tasks.webhooks()), meters);
+        Readiness readiness = new Readiness(config.routerId(), raft::status, leadership, replication.log()::reachesMajority, context.freeSpace());
+        meters.watch(tasks.webhooks());
+        meters.watch(leadership, replication.log()::waitingNanos);
+        meters.watch(new RouterMeters.Sources(replication.batcher(), dispatcher, tasks.sweeper(), sessions, readiness, replication.clock(), tls, operators));
+        duties.assume(leaderDuties(tasks, edge, replication.clock()));
+
+        startReplication(replication);
+        openClientPorts(config, edge, meters);
+        http.ifPresent(opened -> part("http pages", opened.serve(readiness, meters::scrape)));
+        // Closes before the adapters, so that relayed sessions get GoingAway.
+        part("relay", edge.relay());
+        scheduleClientChecks(threads.timer(), edge, readiness, replication.clock());
+        scheduleClusterChecks(config, threads, duties, tasks);
+        scheduleFileReloads(threads.timer(), operators);
+        scheduleBackups(config, readiness, meters);
+    }
+
+    private Threads createThreads() {
         ThreadPoolExecutor work = workThreads("work", WORK_THREADS);
         part("work", work::shutdownNow);
         ThreadPoolExecutor queries = workThreads("query", QUERY_THREADS);
@@ -203,135 +241,101 @@ public final class PeerLinkServer implements AutoCloseable {
         // Most long polls end early, and their timeouts would otherwise stay queued for up to a minute.
         timer.setRemoveOnCancelPolicy(true);
         part("timer", timer::shutdownNow);
+        return new Threads(work, queries, timer);
+    }
 
-        RouterMeters meters = part("metrics", new RouterMeters(config, raft));
-        AgreedClock clock = new AgreedClock(
-                InstantSource.system(),
-                () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()),
-                () -> identityVerifier.clocks(raft.status()));
+    private Replication createReplication(ServerConfig config, RouterMeters meters) {
+        AgreedClock clock = new AgreedClock(InstantSource.system(), () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()), () -> identityVerifier.clocks(raft.status()));
         ClusterFormat format = new ClusterFormat(() -> raft.read(StateView::clusterFormat));
-        CommandLog leaderLog = new ClusterFormatLog(
-                new IssuerRulesLog(epochLog(meters), config.access().issuers()), format);
-        RouterLinks links = new RouterLinks(
-                config,
-                data.owner().raftId(),
-                this::epoch,
-                raft::members,
-                raft.dialer(),
-                part("links", new LinkThread()));
+        CommandLog leaderLog = new ClusterFormatLog(new IssuerRulesLog(epochLog(meters), config.access().issuers()), format);
+        RouterLinks links = new RouterLinks(config, data.owner().raftId(), this::epoch, raft::members, raft.dialer(), part("links", new LinkThread()));
         ClusterLog log = new ClusterLog(config, raft, leaderLog, format, links, clock, random);
         CommandBatcher batcher = part("submit", new CommandBatcher(log, config.raft(), clock));
         part("proposals", log);
         // The leader's own commands end with its term, so they are neither forwarded nor resent.
         CommandBatcher own = part("leader's commands", new CommandBatcher(leaderLog, config.raft(), clock));
-        FormatRaiser raiser = new FormatRaiser(format, own, () -> identityVerifier.supportedFormats(raft.status()));
-        Dispatcher dispatcher = part("dispatch", new Dispatcher(raft));
-        Ticker ticker = part("tick", new Ticker(own, config));
-        Sweeper sweeper =
-                part("sweep", new Sweeper(own, raft, config.retention().ofMessages()));
-        ReplicaAgreement agreement = part("agreement", agreement(config, own));
+        return new Replication(clock, format, log, batcher, own);
+    }
 
-        FreeSpace freeSpace = new FreeSpace(config.dataDir(), raft::diskFloorBytes);
-        Signals signals = new Signals(
-                raft, queries, clock::millis, Issuer.isolated(config.access().issuers()));
-        EdgeContext context = new EdgeContext(
-                config,
-                batcher,
-                dispatcher,
-                leadership,
-                format,
-                raft::clientAddresses,
-                sessions,
-                new ClusterSessions(sessions, links, log),
-                new Placement(),
-                signals,
-                new ApiTokens(log),
-                JwtIssuers.of(config.access().issuers(), log, work),
-                ClientLimits.of(config, raft),
-                freeSpace,
-                meters.edge(),
-                work,
-                queries,
-                timer,
-                random);
-        OperatorList operators = OperatorList.of(config);
-        PurgeCoordinator purges = new PurgeCoordinator(
-                new PurgeCoordinator.Members(
-                        config.routerId(),
-                        raft::status,
-                        raft::purgedIndex,
-                        router -> others.purgedIndex(config.clusterId(), router),
-                        RaftNode.SEGMENT_BYTES),
-                raft,
-                own,
-                work);
-        WebhookDispatcher webhooks = webhooks(config, own, clock);
-        meters.watch(webhooks);
-        meters.watch(leadership, log::waitingNanos);
-        LocalApi local = new LocalApi(context, access(config, log, meters, operators, purges, webhooks));
+    private LeaderTasks createLeaderTasks(ServerConfig config, Replication replication, Threads threads) {
+        CommandBatcher own = replication.own();
+        PurgeCoordinator.Members members = new PurgeCoordinator.Members(config.routerId(), raft::status, raft::purgedIndex, router -> others.purgedIndex(config.clusterId(), router), RaftNode.SEGMENT_BYTES);
+        return new LeaderTasks(
+                new FormatRaiser(replication.format(), own, () -> identityVerifier.supportedFormats(raft.status())),
+                part("tick", new Ticker(own, config)),
+                part("sweep", new Sweeper(own, raft, config.retention().ofMessages())),
+                part("agreement", agreement(config, own)),
+                new PurgeCoordinator(members, raft, own, threads.work()),
+                webhooks(config, own, replication.clock()));
+    }
+
+    private EdgeContext createEdgeContext(ServerConfig config, Replication replication, Dispatcher dispatcher, Threads threads, RouterMeters meters) throws IOException {
+        ClusterLog log = replication.log();
+        return new EdgeContext(config, replication.batcher(), dispatcher, leadership, replication.format(), raft::clientAddresses, sessions,
+                new ClusterSessions(sessions, log.links(), log), new Placement(),
+                new Signals(raft, threads.queries(), replication.clock()::millis, Issuer.isolated(config.access().issuers())),
+                new ApiTokens(log), JwtIssuers.of(config.access().issuers(), log, threads.work()), ClientLimits.of(config, raft),
+                new FreeSpace(config.dataDir(), raft::diskFloorBytes), meters.edge(), threads.work(), threads.queries(), threads.timer(), random);
+    }
+
+    private Edge createEdge(EdgeContext context, Replication replication, ClusterAccess access, RouterMeters meters) throws IOException {
+        LocalApi local = new LocalApi(context, access);
         AdapterContext adapters = AdapterContext.of(context);
-
         RelayApi relay = new RelayApi(context, local, raft, raft.dialer(), meters.relay());
         SessionRelay api = new SessionRelay(relay);
         RelayEndpoint endpoint = part("relay endpoint", new RelayEndpoint(adapters, leadership, local, api));
-        ServingDuties clients = new ServingDuties(context, log, local, clock::isTrusted);
+        ServingDuties clients = new ServingDuties(context, replication.log(), local, replication.clock()::isTrusted);
         raft.listen(clients);
-        raft.tunnelService().accept(tunnel -> links.accept(tunnel, endpoint::accept));
-        EdgeServer edge = part("edge", new EdgeServer(adapters, api, relay, tls));
-        Readiness readiness =
-                new Readiness(config.routerId(), raft::status, leadership, log::reachesMajority, freeSpace);
-        meters.watch(
-                new RouterMeters.Sources(batcher, dispatcher, sweeper, sessions, readiness, clock, tls, operators));
+        raft.tunnelService().accept(tunnel -> replication.log().links().accept(tunnel, endpoint::accept));
+        return new Edge(context, adapters, relay, api, clients, part("edge", new EdgeServer(adapters, api, relay, tls)));
+    }
 
-        duties.assume(new LeaderDuties.Duties(
-                leadership,
-                webhooks::onApplied,
-                agreement::onCompared,
-                List.of(
-                        clients::setLeading,
-                        ticker::setLeading,
-                        sweeper::setLeading,
-                        agreement::setLeading,
-                        edge::setServing,
-                        raiser::setLeading,
-                        purges::setLeading,
-                        webhooks::setLeading),
-                () -> servingTerm(clock)));
+    private LeaderDuties.Duties leaderDuties(LeaderTasks tasks, Edge edge, AgreedClock clock) {
+        return new LeaderDuties.Duties(leadership, tasks.webhooks()::onApplied, tasks.agreement()::onCompared,
+                List.of(edge.clients()::setLeading, tasks.ticker()::setLeading, tasks.sweeper()::setLeading, tasks.agreement()::setLeading,
+                        edge.grpc()::setServing, tasks.raiser()::setLeading, tasks.purges()::setLeading, tasks.webhooks()::setLeading),
+                () -> servingTerm(clock));
+    }
+
+    private void startReplication(Replication replication) throws IOException {
         raft.start();
         data.markUsed();
-        batcher.start(halt);
-        own.start(halt);
-        clients.start();
-        serving = clients;
-        edge.start();
-        portClosers.add(edge::stopAccepting);
-        work.execute(Signatures::warmUp);
+        replication.batcher().start(halt);
+        replication.own().start(halt);
+    }
+
+    private void openClientPorts(ServerConfig config, Edge edge, RouterMeters meters) throws IOException {
+        edge.clients().start();
+        serving = edge.clients();
+        edge.grpc().start();
+        portClosers.add(edge.grpc()::stopAccepting);
+        edge.context().work().execute(Signatures::warmUp);
         if (config.web().port() > 0) {
-            portClosers.add(part("web", WebServer.start(adapters, api, tls, meters.web()))::stopAccepting);
+            portClosers.add(part("web", WebServer.start(edge.adapters(), edge.api(), tls, meters.web()))::stopAccepting);
         }
-        http.ifPresent(opened -> part("http pages", opened.serve(readiness, meters::scrape)));
-        // Closes before the adapters, so that relayed sessions get GoingAway.
-        part("relay", relay);
-        schedulePeriodic(timer, RelayApi.CHECK_MS, api::check);
+    }
+
+    private void scheduleClientChecks(ScheduledExecutorService timer, Edge edge, Readiness readiness, AgreedClock clock) {
+        EdgeContext context = edge.context();
+        schedulePeriodic(timer, RelayApi.CHECK_MS, edge.api()::check);
         schedulePeriodic(timer, CLOCK_MS, clock::poll);
-        schedulePeriodic(timer, CHECK_MS, freeSpace::refresh);
-        schedulePeriodic(timer, CHECK_MS, () -> edge.setReady(readiness.check().ready()));
-        schedulePeriodic(timer, CHECK_MS, duties::check);
+        schedulePeriodic(timer, CHECK_MS, context.freeSpace()::refresh);
+        schedulePeriodic(timer, CHECK_MS, () -> edge.grpc().setReady(readiness.check().ready()));
         schedulePeriodic(timer, CHECK_MS, () -> sessions.endExpired(clock.millis()));
-        schedulePeriodic(timer, Signals.SWEEP_MS, signals::sweep);
-        schedulePeriodic(timer, ROUTER_POLL_MS, raiser::poll);
-        schedulePeriodic(timer, ROUTER_POLL_MS, purges::poll);
+        schedulePeriodic(timer, Signals.SWEEP_MS, context.signals()::sweep);
         schedulePeriodic(timer, RELOAD_MS, context.issuers()::refreshKeys);
+    }
+
+    private void scheduleClusterChecks(ServerConfig config, Threads threads, LeaderDuties duties, LeaderTasks tasks) {
+        ScheduledExecutorService timer = threads.timer();
+        schedulePeriodic(timer, CHECK_MS, duties::check);
+        schedulePeriodic(timer, ROUTER_POLL_MS, tasks.raiser()::poll);
+        schedulePeriodic(timer, ROUTER_POLL_MS, tasks.purges()::poll);
         if (!embedded) {
             schedulePeriodic(timer, IdleGcTrigger.PERIOD_MS, IdleGcTrigger.of(raft.counts()::commands));
         }
-        schedulePeriodic(timer, ROUTER_POLL_MS, () -> verifyWithOthers(work));
-        scheduleFileReloads(timer, operators);
-        schedulePeriodic(
-                timer,
-                ClusterEventLog.PERIOD_MS,
-                new ClusterEventLog(config.routerId(), raft::status, raft::unreachableMembers));
-        scheduleBackups(config, readiness, meters);
+        schedulePeriodic(timer, ROUTER_POLL_MS, () -> verifyWithOthers(threads.work()));
+        schedulePeriodic(timer, ClusterEventLog.PERIOD_MS, new ClusterEventLog(config.routerId(), raft::status, raft::unreachableMembers));
     }
 
     private void scheduleBackups(ServerConfig config, Readiness readiness, RouterMeters meters) {

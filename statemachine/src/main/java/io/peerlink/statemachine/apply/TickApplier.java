@@ -1,5 +1,34 @@
 package io.peerlink.statemachine.apply;
 
+import static io.peerlink.statemachine.state.ScheduledTask.Type.CHANGE_CLEANUP;
+import static io.peerlink.statemachine.state.ScheduledTask.Type.CONFIRMED_INBOX;
+import static io.peerlink.statemachine.state.ScheduledTask.Type.ENDED_SCHEDULE;
+import static io.peerlink.statemachine.state.ScheduledTask.Type.ERASURE;
+import static io.peerlink.statemachine.state.ScheduledTask.Type.EXPIRY;
+import static io.peerlink.statemachine.state.ScheduledTask.Type.FINAL_STATES;
+import static io.peerlink.statemachine.state.ScheduledTask.Type.IDEMPOTENCY_KEY;
+import static io.peerlink.statemachine.state.ScheduledTask.Type.INCARNATION;
+import static io.peerlink.statemachine.state.ScheduledTask.Type.INDEXING;
+import static io.peerlink.statemachine.state.ScheduledTask.Type.JOBS;
+import static io.peerlink.statemachine.state.ScheduledTask.Type.LEASE;
+import static io.peerlink.statemachine.state.ScheduledTask.Type.LEAVING;
+import static io.peerlink.statemachine.state.ScheduledTask.Type.LISTING;
+import static io.peerlink.statemachine.state.ScheduledTask.Type.PURGE;
+import static io.peerlink.statemachine.state.ScheduledTask.Type.READING;
+import static io.peerlink.statemachine.state.ScheduledTask.Type.RECEIPTS;
+import static io.peerlink.statemachine.state.ScheduledTask.Type.REPLY;
+import static io.peerlink.statemachine.state.ScheduledTask.Type.RETENTION;
+import static io.peerlink.statemachine.state.ScheduledTask.Type.REVOCATION;
+import static io.peerlink.statemachine.state.ScheduledTask.Type.SCHEDULE;
+import static io.peerlink.statemachine.state.ScheduledTask.Type.TEXT_MIGRATION;
+import static io.peerlink.statemachine.state.ScheduledTask.Type.URGENT_PURGE;
+import static io.peerlink.statemachine.Formats.APPLICATIONS;
+import static io.peerlink.statemachine.Formats.QUEUES_AND_CHAT;
+import static io.peerlink.statemachine.Formats.SESSION_DELIVERY;
+import static io.peerlink.statemachine.Formats.TOKENS_AND_HEADERS;
+import static io.peerlink.statemachine.Formats.VERSION_0_4;
+import static io.peerlink.statemachine.Formats.VERSION_0_5;
+import java.util.List;
 import io.peerlink.log.v1.Tick;
 import io.peerlink.statemachine.Formats;
 import io.peerlink.statemachine.Outcome;
@@ -32,166 +61,137 @@ final class TickApplier {
     private static final long RELEASE_ROWS_MAX = 200;
 
     private final EntryState state;
-    private final LeaveGroupApplier leaving;
+    private final EntryState.Entry entry;
+    private final LeaveGroupApplier leaves;
     private final MarkReadApplier reading;
     private final ScheduleApplier schedules;
 
+    /**
+     * One kind of task. The order of the steps decides the state, so a released log format fixes it.
+     *
+     * @param dueUpToMs the step runs the tasks up to this time
+     * @param mayRun takes a row from the budget, or ends the step
+     */
+    private record Step(ScheduledTask.Type type, boolean enabled, long dueUpToMs, Predicate<ScheduledTask> mayRun, Consumer<ScheduledTask> work) {}
+
     TickApplier(EntryState state, ScheduleApplier schedules) {
-        this.schedules = schedules;
         this.state = state;
-        this.leaving = new LeaveGroupApplier(state);
+        this.entry = state.entry();
+        this.leaves = new LeaveGroupApplier(state);
         this.reading = new MarkReadApplier(state);
+        this.schedules = schedules;
     }
 
-    Outcome apply(Tick command) {
+    Outcome apply(Tick tick) {
         state.messages().seal();
-        long rowsMax = Math.max(1, Integer.toUnsignedLong(command.getRowsMax()));
-        RowBudget budget = new RowBudget(rowsMax);
-        // Reserve a quarter of the budget, so that heavy expiry or read traffic cannot starve the deletions.
-        long reserve = rowsMax / 4;
-        RecipientPager recipients = new RecipientPager(state, budget);
-        MessageExpiry expiry = new MessageExpiry(state, recipients, budget);
-        if (state.entry().reached(Formats.QUEUES_AND_CHAT)) {
-            // Queue tasks run first because workers wait for them, but they may use only part of the budget.
-            QueueApplier queues = new QueueApplier(state);
-            boolean knowsOutages = state.entry().supports(Formats.APPLICATIONS) && command.getProposedAtMs() > 0;
-            long nowMs = knowsOutages ? Math.min(command.getProposedAtMs(), state.clockMs()) : state.clockMs();
-            long servingSinceMs = knowsOutages ? Math.min(command.getServingSinceMs(), nowMs) : 0;
-            work(
-                    ScheduledTask.Type.LEASE,
-                    nowMs,
-                    due -> budget.takeAbove(rowsMax / 2),
-                    due -> queues.timeOutLease(due, nowMs, servingSinceMs, budget));
-            work(
-                    ScheduledTask.Type.JOBS,
-                    state.clockMs(),
-                    due -> budget.takeAbove(rowsMax * 3 / 8),
-                    due -> queues.checkJobs(due, budget));
-        }
-        if (state.entry().supports(Formats.APPLICATIONS)) {
-            long left = Math.max(rowsMax * 5 / 16, budget.above(0) - RELEASE_ROWS_MAX);
-            work(
-                    ScheduledTask.Type.SCHEDULE,
-                    state.clockMs(),
-                    due -> !Hold.isOn(state.transaction()) && schedules.mayRelease() && budget.takeAbove(left),
-                    due -> schedules.release(due, budget));
-        }
-        // Read receipts run before trimming, because they need the stored messages to find the senders.
-        work(
-                ScheduledTask.Type.READING,
-                state.clockMs(),
-                due -> budget.takeAbove(reserve),
-                due -> reading.resume(due, budget, reserve));
-        work(ScheduledTask.Type.EXPIRY, state.clockMs(), due -> budget.takeAbove(reserve), expiry::expire);
-        long retainedMs = state.clockMs() - Math.max(0, command.getHistoryRetentionMs());
-        if (!state.entry().reached(Formats.APPLICATIONS)) {
-            HistoryTrimming trimming = new HistoryTrimming(state, recipients, budget);
-            work(ScheduledTask.Type.RETENTION, retainedMs, due -> budget.take(), due -> trimming.trim(due, retainedMs));
-        }
-        if (state.entry().supports(Formats.SESSION_DELIVERY)) {
-            work(
-                    ScheduledTask.Type.CONFIRMED_INBOX,
-                    Math.max(retainedMs, state.clockMs() - ConfirmedInboxRows.RETENTION_MS_MAX),
-                    due -> budget.take(),
-                    due -> ConfirmedInboxRows.delete(state.transaction(), due, budget));
-        }
-        if (state.entry().supports(Formats.TOKENS_AND_HEADERS)) {
-            work(
-                    ScheduledTask.Type.IDEMPOTENCY_KEY,
-                    state.clockMs() - IdempotencyKeys.RETENTION_MS,
-                    due -> budget.take(),
-                    due -> IdempotencyKeys.expire(state.transaction(), due));
-            if (command.getReceiptRetentionMs() > 0) {
-                long cutoffMs = state.clockMs() - command.getReceiptRetentionMs();
-                work(
-                        ScheduledTask.Type.RECEIPTS,
-                        cutoffMs,
-                        due -> budget.take(),
-                        new ReceiptExpiry(state, budget, cutoffMs)::expire);
-            }
-        }
-        if (state.entry().reached(Formats.QUEUES_AND_CHAT)) {
-            work(ScheduledTask.Type.REPLY, retainedMs, due -> budget.take(), state.replies()::expire);
-            ConversationListMigration migration = new ConversationListMigration(state);
-            work(
-                    ScheduledTask.Type.LISTING,
-                    state.clockMs(),
-                    due -> budget.take(),
-                    due -> budget.charge(migration.listAfter(due.name())));
-        }
-        long rememberedMs = state.clockMs() - Math.max(0, command.getIncarnationRetentionMs());
-        work(
-                ScheduledTask.Type.INCARNATION,
-                rememberedMs,
-                due -> budget.take(),
-                due -> forgetIfUnused(due, rememberedMs, budget));
-        if (state.entry().supports(Formats.APPLICATIONS)) {
-            work(
-                    ScheduledTask.Type.ENDED_SCHEDULE,
-                    retainedMs,
-                    due -> budget.take(),
-                    due -> state.schedules().delete(due.name(), due.number()));
-            erase(command, budget, rowsMax / 8);
-        }
-        if (state.entry().reached(Formats.VERSION_0_4)) {
-            work(
-                    ScheduledTask.Type.CHANGE_CLEANUP,
-                    state.clockMs(),
-                    due -> budget.takeAbove(rowsMax / 8),
-                    due -> new ChangeCleanup(state, budget).resume(due));
-            work(
-                    ScheduledTask.Type.INDEXING,
-                    state.clockMs(),
-                    due -> budget.take(),
-                    due -> new IndexMigration(state).resume(due, budget));
-            work(
-                    ScheduledTask.Type.REVOCATION,
-                    state.clockMs(),
-                    due -> budget.takeAbove(rowsMax / 8),
-                    due -> new ScheduleRevocation(state).resume(due, budget));
-        }
-        if (state.entry().reached(Formats.VERSION_0_5)) {
-            work(
-                    ScheduledTask.Type.FINAL_STATES,
-                    state.clockMs() - FinalStates.RETENTION_MS,
-                    due -> budget.takeAbove(rowsMax / 8),
-                    due -> budget.charge(FinalStates.expire(state, due)));
-            work(
-                    ScheduledTask.Type.TEXT_MIGRATION,
-                    state.clockMs(),
-                    due -> budget.takeAbove(rowsMax / 8),
-                    due -> new TextMigration(state).resume(due, budget));
-        }
-        // Leave tasks run last, so that a peer that leaves repeatedly cannot starve the other tasks.
-        work(
-                ScheduledTask.Type.LEAVING,
-                state.clockMs(),
-                due -> leaving.isCached(due) || budget.take(),
-                due -> leaving.resume(due, budget));
+        return new Pass(tick).runSteps();
+    }
+
+    /** The steps of one tick, which share its budget. */
+    private final class Pass {
+    private final Tick tick;
+    private final long nowMs = state.clockMs();
+    private final long rowsMax;
+    private final RowBudget budget;
+    private final RecipientPager recipients;
+
+    private Pass(Tick tick) {
+        this.tick = tick;
+        this.rowsMax = Math.max(1, Integer.toUnsignedLong(tick.getRowsMax()));
+        this.budget = new RowBudget(rowsMax);
+        this.recipients = new RecipientPager(state, budget);
+    }
+
+    private Outcome runSteps() {
+        queueSteps().forEach(this::run);
+        run(releaseStep());
+        messageSteps().forEach(this::run);
+        retentionSteps().forEach(this::run);
+        backgroundSteps().forEach(this::run);
         return new Outcome.Ticked(budget.isOverdrawn());
     }
 
-    private void erase(Tick command, RowBudget budget, long reserve) {
-        Consumer<ScheduledTask> purge = due -> Purges.request(state, due.number());
-        work(
-                ScheduledTask.Type.URGENT_PURGE,
-                state.clockMs(),
-                due -> Purges.mayStart(state, true) && budget.take(),
-                purge);
-        work(
-                ScheduledTask.Type.PURGE,
-                state.clockMs() - Math.max(0, command.getPurgeDelayMs()),
-                due -> Purges.mayStart(state, false) && budget.take(),
-                purge);
-        ErasureApplier erasures = new ErasureApplier(state);
-        work(
-                ScheduledTask.Type.ERASURE,
-                state.clockMs(),
-                due -> budget.takeAbove(reserve),
-                due -> erasures.resume(due, budget));
+    /** Queue tasks run first because workers wait for them, but they may use only part of the budget. */
+    private List<Step> queueSteps() {
+        QueueApplier queues = new QueueApplier(state);
+        boolean enabled = entry.reached(QUEUES_AND_CHAT);
+        boolean knowsOutages = entry.supports(APPLICATIONS) && tick.getProposedAtMs() > 0;
+        long proposedMs = knowsOutages ? Math.min(tick.getProposedAtMs(), nowMs) : nowMs;
+        long servingSinceMs = knowsOutages ? Math.min(tick.getServingSinceMs(), proposedMs) : 0;
+        return List.of(
+                new Step(LEASE, enabled, proposedMs, leaving(rowsMax / 2), due -> queues.timeOutLease(due, proposedMs, servingSinceMs, budget)),
+                new Step(JOBS, enabled, nowMs, leaving(rowsMax * 3 / 8), due -> queues.checkJobs(due, budget)));
     }
 
-    private void forgetIfUnused(ScheduledTask incarnation, long cutoffMs, RowBudget budget) {
+    /** Its share depends on the rows that the queue tasks have left. */
+    private Step releaseStep() {
+        long reserve = Math.max(rowsMax * 5 / 16, budget.above(0) - RELEASE_ROWS_MAX);
+        return new Step(SCHEDULE, entry.supports(APPLICATIONS), nowMs,
+                due -> !Hold.isOn(state.transaction()) && schedules.mayRelease() && budget.takeAbove(reserve),
+                due -> schedules.release(due, budget));
+    }
+
+    /** Read receipts run before trimming, because they need the stored messages to find the senders. */
+    private List<Step> messageSteps() {
+        // Reserve a quarter of the budget, so that heavy expiry or read traffic cannot starve the deletions.
+        long reserve = rowsMax / 4;
+        return List.of(
+                new Step(READING, true, nowMs, leaving(reserve), due -> reading.resume(due, budget, reserve)),
+                new Step(EXPIRY, true, nowMs, leaving(reserve), new MessageExpiry(state, recipients, budget)::expire));
+    }
+
+    private List<Step> retentionSteps() {
+        long historyMs = nowMs - Math.max(0, tick.getHistoryRetentionMs());
+        long inboxMs = Math.max(historyMs, nowMs - ConfirmedInboxRows.RETENTION_MS_MAX);
+        long keysMs = nowMs - IdempotencyKeys.RETENTION_MS;
+        long receiptsMs = nowMs - tick.getReceiptRetentionMs();
+        long sessionsMs = nowMs - Math.max(0, tick.getIncarnationRetentionMs());
+        boolean tokens = entry.supports(TOKENS_AND_HEADERS);
+        boolean chat = entry.reached(QUEUES_AND_CHAT);
+        Predicate<ScheduledTask> any = due -> budget.take();
+        HistoryTrimming trimming = new HistoryTrimming(state, recipients, budget);
+        ReceiptExpiry receipts = new ReceiptExpiry(state, budget, receiptsMs);
+        ConversationListMigration lists = new ConversationListMigration(state);
+        return List.of(
+                new Step(RETENTION, !entry.reached(APPLICATIONS), historyMs, any, due -> trimming.trim(due, historyMs)),
+                new Step(CONFIRMED_INBOX, entry.supports(SESSION_DELIVERY), inboxMs, any, due -> ConfirmedInboxRows.delete(state.transaction(), due, budget)),
+                new Step(IDEMPOTENCY_KEY, tokens, keysMs, any, due -> IdempotencyKeys.expire(state.transaction(), due)),
+                new Step(RECEIPTS, tokens && tick.getReceiptRetentionMs() > 0, receiptsMs, any, receipts::expire),
+                new Step(REPLY, chat, historyMs, any, state.replies()::expire),
+                new Step(LISTING, chat, nowMs, any, due -> budget.charge(lists.listAfter(due.name()))),
+                new Step(INCARNATION, true, sessionsMs, any, due -> forgetIfUnused(due, sessionsMs)),
+                new Step(ENDED_SCHEDULE, entry.supports(APPLICATIONS), historyMs, any, due -> state.schedules().delete(due.name(), due.number())));
+    }
+
+    /** Leave tasks run last, so that a peer that leaves repeatedly cannot starve the other tasks. */
+    private List<Step> backgroundSteps() {
+        long purgeMs = nowMs - Math.max(0, tick.getPurgeDelayMs());
+        long finalStatesMs = nowMs - FinalStates.RETENTION_MS;
+        boolean erases = entry.supports(APPLICATIONS);
+        boolean from04 = entry.reached(VERSION_0_4);
+        boolean from05 = entry.reached(VERSION_0_5);
+        Predicate<ScheduledTask> any = due -> budget.take();
+        Predicate<ScheduledTask> most = leaving(rowsMax / 8);
+        Consumer<ScheduledTask> purge = due -> Purges.request(state, due.number());
+        ErasureApplier erasures = new ErasureApplier(state);
+        return List.of(
+                new Step(URGENT_PURGE, erases, nowMs, due -> Purges.mayStart(state, true) && budget.take(), purge),
+                new Step(PURGE, erases, purgeMs, due -> Purges.mayStart(state, false) && budget.take(), purge),
+                new Step(ERASURE, erases, nowMs, most, due -> erasures.resume(due, budget)),
+                new Step(CHANGE_CLEANUP, from04, nowMs, most, due -> new ChangeCleanup(state, budget).resume(due)),
+                new Step(INDEXING, from04, nowMs, any, due -> new IndexMigration(state).resume(due, budget)),
+                new Step(REVOCATION, from04, nowMs, most, due -> new ScheduleRevocation(state).resume(due, budget)),
+                new Step(FINAL_STATES, from05, finalStatesMs, most, due -> budget.charge(FinalStates.expire(state, due))),
+                new Step(TEXT_MIGRATION, from05, nowMs, most, due -> new TextMigration(state).resume(due, budget)),
+                new Step(LEAVING, true, nowMs, due -> leaves.isCached(due) || budget.take(), due -> leaves.resume(due, budget)));
+    }
+
+    /** Returns a condition that leaves this many rows to the later steps. */
+    private Predicate<ScheduledTask> leaving(long reserve) {
+        return due -> budget.takeAbove(reserve);
+    }
+
+    private void forgetIfUnused(ScheduledTask incarnation, long cutoffMs) {
         SessionLedger ledger = state.sessions().find(incarnation.name(), incarnation.number());
         if (ledger != null && ledger.usedAtMs() > cutoffMs) {
             ledger.moveTask(state.taskQueue());
@@ -200,13 +200,13 @@ final class TickApplier {
         }
     }
 
-    private void work(
-            ScheduledTask.Type type, long upToMs, Predicate<ScheduledTask> mayRun, Consumer<ScheduledTask> work) {
-        ScheduledTask due = state.taskQueue().next(type, upToMs);
-        while (due != null && mayRun.test(due)) {
+    private void run(Step step) {
+        ScheduledTask due = step.enabled() ? state.taskQueue().next(step.type(), step.dueUpToMs()) : null;
+        while (due != null && step.mayRun().test(due)) {
             state.taskQueue().delete(due);
-            work.accept(due);
-            due = state.taskQueue().next(type, upToMs);
+            step.work().accept(due);
+            due = state.taskQueue().next(step.type(), step.dueUpToMs());
         }
     }
+}
 }
