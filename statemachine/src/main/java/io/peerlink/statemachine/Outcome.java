@@ -157,7 +157,7 @@ public sealed interface Outcome {
     record Withdrawn(int recipients, String worker) implements Outcome {}
 
     /** @param schedule its state after the command, which is SENT or FAILED if the cancellation came too late */
-    record ScheduleEnded(OutboxView.Schedule schedule) implements Outcome {}
+    record ScheduleEnded(ScheduleView.Schedule schedule) implements Outcome {}
 
     /** @param continueUpTo if jobs remain, the last sequence or time for the next command; otherwise 0 */
     record JobsPurged(long count, long continueUpTo) implements Outcome {}
@@ -224,19 +224,19 @@ public sealed interface Outcome {
          *
          * @param recipients the number of recipients if the message were sent now
          * @param state SCHEDULED, unless the request repeats the idempotency key of a schedule that has ended
-         * @param sequence as in {@link OutboxView.Schedule}, as is the failure
+         * @param sequence as in {@link ScheduleView.Schedule}, as is the failure
          */
         record Scheduled(
                 String conversation,
                 long schedule,
                 long dueAtMs,
                 int recipients,
-                OutboxView.State state,
+                ScheduleView.State state,
                 long sequence,
                 Optional<Rejection> failure)
                 implements RequestResult {
             public Scheduled(String conversation, long schedule, long dueAtMs, int recipients) {
-                this(conversation, schedule, dueAtMs, recipients, OutboxView.State.SCHEDULED, 0, Optional.empty());
+                this(conversation, schedule, dueAtMs, recipients, ScheduleView.State.SCHEDULED, 0, Optional.empty());
             }
         }
 

@@ -184,7 +184,11 @@ public interface StateView {
 
     TimelineView timelines();
 
-    OutboxView outbox();
+    ScheduleView schedules();
+
+    ErasureView erasures();
+
+    EndingView endings();
 
     GroupView groups();
 

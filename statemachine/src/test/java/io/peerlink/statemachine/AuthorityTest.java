@@ -81,7 +81,7 @@ final class AuthorityTest {
         scenario.drain();
 
         assertThat(scenario.view()
-                        .outbox()
+                        .schedules()
                         .failedSchedules("alice", "", ByteString.EMPTY, 1_000)
                         .schedules())
                 .hasSize(400);
@@ -190,7 +190,7 @@ final class AuthorityTest {
         scenario.tickAfter(2 * Scenario.RETENTION_MS);
 
         assertThat(((Outcome.Executed) scenario.one(keyed)).result())
-                .hasFieldOrPropertyWithValue("state", OutboxView.State.CANCELLED);
+                .hasFieldOrPropertyWithValue("state", ScheduleView.State.CANCELLED);
     }
 
     @Test

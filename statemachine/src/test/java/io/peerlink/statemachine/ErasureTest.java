@@ -11,7 +11,7 @@ import io.peerlink.log.v1.Command;
 import io.peerlink.log.v1.Request;
 import io.peerlink.log.v1.SetProfile;
 import io.peerlink.state.v1.Role;
-import io.peerlink.statemachine.OutboxView.ErasureState;
+import io.peerlink.statemachine.ErasureView.ErasureState;
 import io.peerlink.statemachine.StateView.GroupRole;
 import io.peerlink.statemachine.StateView.Notice;
 import io.peerlink.statemachine.StateView.RecipientState;
@@ -39,7 +39,7 @@ final class ErasureTest {
     }
 
     private ErasureState state(String peer) {
-        return scenario.view().outbox().erasure(peer).orElseThrow().state();
+        return scenario.view().erasures().erasure(peer).orElseThrow().state();
     }
 
     private void tick(int rowsMax) {
@@ -282,7 +282,7 @@ final class ErasureTest {
         scenario.timeMs += PURGE_DELAY_MS;
         tick(100);
         assertThat(state("bob")).isEqualTo(ErasureState.PURGED);
-        assertThat(scenario.view().outbox().purge()).isEqualTo(new OutboxView.Purge(0, 0));
+        assertThat(scenario.view().erasures().purge()).isEqualTo(new ErasureView.Purge(0, 0));
     }
 
     @ParameterizedTest
@@ -308,7 +308,7 @@ final class ErasureTest {
     }
 
     private long pendingPurge() {
-        return scenario.view().outbox().purge().pendingIndex();
+        return scenario.view().erasures().purge().pendingIndex();
     }
 
     @Test

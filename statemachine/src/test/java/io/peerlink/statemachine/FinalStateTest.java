@@ -56,7 +56,7 @@ final class FinalStateTest {
         assertThat(scenario.view().trace(conversation, sequence, false, "", 1))
                 .as("the stored message")
                 .isEmpty();
-        return scenario.view().outbox().finalStatus("alice", conversation, sequence).stream()
+        return scenario.view().endings().finalStatus("alice", conversation, sequence).stream()
                 .flatMap(known -> known.status().recipients().stream())
                 .map(recipient -> recipient.peer() + " " + recipient.state())
                 .toList();
@@ -76,7 +76,7 @@ final class FinalStateTest {
         assertThat(states(TEAM, 1)).containsExactly("bob READ", "carol DELIVERED");
         assertThat(states(TEAM, 2)).isEmpty();
         assertThat(states(TEAM, 3)).containsExactly("bob FAILED", "carol LEFT");
-        assertThat(scenario.view().outbox().finalStatus("bob", TEAM, 1)).isEmpty();
+        assertThat(scenario.view().endings().finalStatus("bob", TEAM, 1)).isEmpty();
         assertThat(scenario.tablesWith("secret")).isEmpty();
         scenario.timeMs += FinalStates.RETENTION_MS;
         scenario.drain();
@@ -111,7 +111,7 @@ final class FinalStateTest {
 
         assertThat(states(TEAM, 1)).hasSize(101).contains("peer199 CANCELLED");
         assertThat(scenario.view()
-                        .outbox()
+                        .endings()
                         .finalStatus("alice", TEAM, 1)
                         .orElseThrow()
                         .partial())

@@ -254,7 +254,7 @@ final class InteractionFixture {
             case BACK_END_MESSAGE -> stored("shipped");
             case SUSPENSION -> view.jwtOwner("dave").orElseThrow().suspended() ? "holds" : GONE;
             case BACK_END_SCHEDULE ->
-                view.outbox()
+                view.schedules()
                         .schedule("api", 1)
                         .map(schedule -> schedule.state().name())
                         .orElse(GONE);
@@ -350,7 +350,7 @@ final class InteractionFixture {
         return scenario.view()
                 .trace(conversation, 2, false, "", 1)
                 .map(status -> status.recipients().get(0))
-                .or(() -> scenario.view().outbox().erasedRecipient("alice", conversation, 2))
+                .or(() -> scenario.view().erasures().erasedRecipient("alice", conversation, 2))
                 .map(recipient -> recipient.state().name())
                 .orElse(GONE);
     }
@@ -364,11 +364,10 @@ final class InteractionFixture {
     }
 
     private String schedule(long id) {
-        OutboxView outbox = scenario.view().outbox();
-        String state = outbox.schedule("alice", id)
+        String state = scenario.view().schedules().schedule("alice", id)
                 .map(schedule -> schedule.state().name())
                 .orElse(GONE);
-        assertThat(outbox.failedSchedules("alice", "", ByteString.EMPTY, 10).schedules().stream()
+        assertThat(scenario.view().schedules().failedSchedules("alice", "", ByteString.EMPTY, 10).schedules().stream()
                         .anyMatch(listed -> listed.id() == id))
                 .as("listed as failed")
                 .isEqualTo(state.equals("FAILED"));
@@ -377,7 +376,6 @@ final class InteractionFixture {
 
     private void assertCountsMatchLists() {
         QueueView queues = scenario.view().queues();
-        OutboxView outbox = scenario.view().outbox();
         queues.summary("jobs").ifPresent(queue -> {
             ToLongFunction<QueueView.State> listed =
                     state -> queues.list("jobs", state, 0, 10).jobs().size();
@@ -387,9 +385,9 @@ final class InteractionFixture {
                             listed.applyAsLong(QueueView.State.DELAYED),
                             listed.applyAsLong(QueueView.State.LEASED),
                             queues.deadLetters("jobs", 0, 10).letters().size()));
-            assertThat(outbox.scheduledJobs("jobs", ByteString.EMPTY, 10).schedules())
+            assertThat(scenario.view().schedules().scheduledJobs("jobs", ByteString.EMPTY, 10).schedules())
                     .hasSize((int) queue.scheduled())
-                    .isEqualTo(outbox.schedules("alice", "jobs", ByteString.EMPTY, 10)
+                    .isEqualTo(scenario.view().schedules().schedules("alice", "jobs", ByteString.EMPTY, 10)
                             .schedules());
         });
     }

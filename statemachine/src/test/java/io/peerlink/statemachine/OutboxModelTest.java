@@ -80,10 +80,10 @@ final class OutboxModelTest {
 
         assertThat(caughtUp).isTrue();
         model.erased.forEach(peer -> assertThat(
-                        scenario.view().outbox().erasure(peer).orElseThrow().state())
-                .isEqualTo(OutboxView.ErasureState.DELETED));
+                        scenario.view().erasures().erasure(peer).orElseThrow().state())
+                .isEqualTo(ErasureView.ErasureState.DELETED));
         model.assertErased();
-        assertThat(schedules.schedules).extracting(planned -> planned.state).contains(OutboxView.State.SENT);
+        assertThat(schedules.schedules).extracting(planned -> planned.state).contains(ScheduleView.State.SENT);
         assertThat(model.messages.stream().flatMap(message -> message.states.values().stream()))
                 .contains(RecipientState.DELIVERED, RecipientState.CANCELLED);
         for (int index = 0; index < log.size(); index++) {

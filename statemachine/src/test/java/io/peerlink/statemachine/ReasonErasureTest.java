@@ -56,7 +56,7 @@ final class ReasonErasureTest {
         List<String> reasons = new ArrayList<>();
         ByteString after = ByteString.EMPTY;
         do {
-            OutboxView.ReasonPage page = scenario.view().outbox().failureReasons(peer, conversation, after, 1);
+            EndingView.ReasonPage page = scenario.view().endings().failureReasons(peer, conversation, after, 1);
             page.reasons().forEach(reason -> reasons.add(reason.text()));
             after = page.next();
         } while (!after.isEmpty());

@@ -3,7 +3,7 @@ package io.peerlink.statemachine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.peerlink.log.v1.SendMessage;
-import io.peerlink.statemachine.OutboxView.State;
+import io.peerlink.statemachine.ScheduleView.State;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -33,7 +33,7 @@ final class ScheduleModel {
         }
     }
 
-    private record Release(Planned planned, OutboxView.Schedule stored) {}
+    private record Release(Planned planned, ScheduleView.Schedule stored) {}
 
     ScheduleModel(OutboxModel model) {
         this.model = model;
@@ -56,8 +56,8 @@ final class ScheduleModel {
             if (planned.state != State.SCHEDULED || model.erased.contains(planned.sender)) {
                 continue;
             }
-            OutboxView.Schedule stored =
-                    view.outbox().schedule(planned.sender, planned.id).orElseThrow();
+            ScheduleView.Schedule stored =
+                    view.schedules().schedule(planned.sender, planned.id).orElseThrow();
             planned.state = stored.state();
             if (planned.state == State.SCHEDULED) {
                 assertThat(caughtUp && planned.dueAtMs <= view.clockMs())

@@ -11,7 +11,7 @@ import com.google.protobuf.ByteString;
 import io.peerlink.log.v1.Command;
 import io.peerlink.log.v1.Request;
 import io.peerlink.log.v1.Schedule;
-import io.peerlink.statemachine.OutboxView.State;
+import io.peerlink.statemachine.ScheduleView.State;
 import io.peerlink.statemachine.Outcome.RequestResult;
 import io.peerlink.statemachine.StateView.Notice;
 import io.peerlink.statemachine.store.ColumnFamily;
@@ -40,8 +40,8 @@ final class ScheduleTest {
         return schedule(send("bob", body, TTL_MS), delayMs);
     }
 
-    private OutboxView.Schedule stored(long id) {
-        return scenario.view().outbox().schedule("alice", id).orElseThrow();
+    private ScheduleView.Schedule stored(long id) {
+        return scenario.view().schedules().schedule("alice", id).orElseThrow();
     }
 
     private void tickAt(long timeMs) {
@@ -186,7 +186,7 @@ final class ScheduleTest {
 
         assertThat(((Outcome.ScheduleEnded) outcomes.get(0)).schedule().state()).isEqualTo(State.CANCELLED);
         assertThat(outcomes.get(2)).isEqualTo(outcomes.get(0));
-        OutboxView.Schedule late = ((Outcome.ScheduleEnded) outcomes.get(3)).schedule();
+        ScheduleView.Schedule late = ((Outcome.ScheduleEnded) outcomes.get(3)).schedule();
         assertThat(late.state()).isEqualTo(State.SENT);
         assertThat(late.sequence()).isEqualTo(1);
         assertThat(scenario.bodies("bob")).containsExactly("sent");
@@ -204,16 +204,15 @@ final class ScheduleTest {
         toBob("x", 500);
         toBob("x", 700);
         scenario.one(cancelSchedule("alice", "", 4));
-        OutboxView outbox = scenario.view().outbox();
 
-        OutboxView.SchedulePage first = outbox.schedules("alice", "", ByteString.EMPTY, 2);
-        OutboxView.SchedulePage second = outbox.schedules("alice", "", first.next(), 2);
-        assertThat(first.schedules()).extracting(OutboxView.Schedule::id).containsExactly(3L, 2L);
-        assertThat(second.schedules()).extracting(OutboxView.Schedule::id).containsExactly(1L);
+        ScheduleView.SchedulePage first = scenario.view().schedules().schedules("alice", "", ByteString.EMPTY, 2);
+        ScheduleView.SchedulePage second = scenario.view().schedules().schedules("alice", "", first.next(), 2);
+        assertThat(first.schedules()).extracting(ScheduleView.Schedule::id).containsExactly(3L, 2L);
+        assertThat(second.schedules()).extracting(ScheduleView.Schedule::id).containsExactly(1L);
         assertThat(second.next()).isEmpty();
-        assertThat(outbox.schedules("alice", "alice~carol", ByteString.EMPTY, 9).schedules())
+        assertThat(scenario.view().schedules().schedules("alice", "alice~carol", ByteString.EMPTY, 9).schedules())
                 .isEqualTo(second.schedules());
-        assertThat(outbox.schedules("bob", "alice~bob", ByteString.EMPTY, 9).schedules())
+        assertThat(scenario.view().schedules().schedules("bob", "alice~bob", ByteString.EMPTY, 9).schedules())
                 .isEmpty();
     }
 
@@ -234,14 +233,14 @@ final class ScheduleTest {
 
         assertThat(scenario.one(tick)).isEqualTo(new Outcome.Ticked(true));
         assertThat(scenario.bodies("bob")).hasSizeBetween(10, 50);
-        assertThat(scenario.view().outbox().overdueMs()).isEqualTo(901);
+        assertThat(scenario.view().schedules().overdueMs()).isEqualTo(901);
         scenario.restart();
         for (int ticks = 0; ticks < 30; ticks++) {
             scenario.one(tick);
         }
 
         assertThat(scenario.bodies("bob")).isEqualTo(bodies);
-        assertThat(scenario.view().outbox().overdueMs()).isZero();
+        assertThat(scenario.view().schedules().overdueMs()).isZero();
     }
 
     @Test

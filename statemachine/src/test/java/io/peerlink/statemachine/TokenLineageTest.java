@@ -54,8 +54,8 @@ final class TokenLineageTest {
         assertThat(live()).isEmpty();
         assertThat(scenario.view().webhooks().webhook("alice").orElseThrow().paused())
                 .isTrue();
-        assertThat(scenario.view().outbox().schedule("alice", 1).orElseThrow().state())
-                .isEqualTo(OutboxView.State.FAILED);
+        assertThat(scenario.view().schedules().schedule("alice", 1).orElseThrow().state())
+                .isEqualTo(ScheduleView.State.FAILED);
     }
 
     @Test

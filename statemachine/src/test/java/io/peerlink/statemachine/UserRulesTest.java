@@ -168,8 +168,8 @@ final class UserRulesTest {
         set(IssuerRules.newBuilder().setIsolated(true));
         scenario.tickAfter(100);
 
-        assertThat(scenario.view().outbox().schedule("cyd", 1).orElseThrow().state())
-                .isEqualTo(OutboxView.State.FAILED);
+        assertThat(scenario.view().schedules().schedule("cyd", 1).orElseThrow().state())
+                .isEqualTo(ScheduleView.State.FAILED);
         assertThat(scenario.view().invitationsOf("ann", Set.of("shop"), "", 10)).isEmpty();
         assertThat(codes("ann", Commands.joinGroup("club"))).containsExactly("UNKNOWN_NAME");
         assertThat(scenario.apply(ChatCommands.edit("cyd", "ann", 1, "new"), ChatCommands.react("ann", "cyd", 1, "x"))

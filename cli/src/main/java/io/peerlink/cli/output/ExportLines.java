@@ -46,7 +46,7 @@ public final class ExportLines {
     }
 
     public void scheduled(ScheduledSend send) {
-        Table summary = OutboxViews.schedules(List.of(send.schedule()), OutputFormat.JSON);
+        Table summary = ScheduleViews.schedules(List.of(send.schedule()), OutputFormat.JSON);
         JsonObject fields = summary.json(summary.rows().get(0));
         JsonObject headers = new JsonObject();
         send.headers().forEach(headers::addProperty);
@@ -63,7 +63,7 @@ public final class ExportLines {
     }
 
     public void failedSchedule(Schedule schedule) {
-        write(EventType.SCHEDULE_FAILED, OutboxViews.failedSchedules(List.of(schedule)));
+        write(EventType.SCHEDULE_FAILED, ScheduleViews.failedSchedules(List.of(schedule)));
     }
 
     public void invitation(GroupInvitation invitation) {

@@ -6,7 +6,9 @@ import io.peerlink.cli.error.CliException;
 import io.peerlink.cli.error.ExitCode;
 import io.peerlink.cli.error.Failure;
 import io.peerlink.cli.output.EventType;
-import io.peerlink.cli.output.OutboxViews;
+import io.peerlink.cli.output.ScheduleViews;
+import io.peerlink.cli.output.NoticeViews;
+import io.peerlink.cli.output.ErasureViews;
 import io.peerlink.cli.output.OutputEvent;
 import io.peerlink.cli.output.Printer;
 import io.peerlink.cli.output.StandardStreams;
@@ -187,7 +189,7 @@ final class ShellSession implements AutoCloseable {
             return attached;
         }
         attached.onReceipt(this::onReceipt);
-        attached.onNotice(notice -> OutboxViews.notice(notice).ifPresent(printer::print));
+        attached.onNotice(notice -> NoticeViews.notice(notice).ifPresent(printer::print));
         attached.subscribe(this::onMessage);
         Consumer<String> lines = activity;
         if (lines != null) {

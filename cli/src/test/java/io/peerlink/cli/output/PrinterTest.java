@@ -241,7 +241,7 @@ final class PrinterTest {
         all.add(new OutputEvent.Received(ID, "bob", Optional.of("g"), AT, Encryption.VERIFIED, true, body("hi")));
         all.add(new OutputEvent.KeyAccepted("bob", "SHA256:AA"));
         all.add(new OutputEvent.QueueCreated("jobs"));
-        all.add(OutboxViews.notice(new Notice.ScheduleSent(1, ID, AT)).orElseThrow());
+        all.add(NoticeViews.notice(new Notice.ScheduleSent(1, ID, AT)).orElseThrow());
         all.add(new OutputEvent.DeadLettersChanged(EventType.RETRIED, "jobs", 2));
         all.add(new OutputEvent.Handled(ID, OutputEvent.Handled.Result.ATTEMPT_FAILED, 1, "exit status 1"));
         all.add(new OutputEvent.StateChanged(

@@ -18,12 +18,12 @@ final class DelayCollector implements MultiCollector {
     public MetricSnapshots collect() {
         try {
             return reads.read(view -> {
-                long pendingSinceMs = view.outbox().purge().pendingSinceMs();
+                long pendingSinceMs = view.erasures().purge().pendingSinceMs();
                 return MetricSnapshots.of(
                         gauge(
                                 "peerlink_schedule_overdue_seconds",
                                 "How long the oldest due schedule has waited for its release",
-                                view.outbox().overdueMs()),
+                                view.schedules().overdueMs()),
                         gauge(
                                 "peerlink_purge_pending_seconds",
                                 "How long the purge of erased content has been in progress",

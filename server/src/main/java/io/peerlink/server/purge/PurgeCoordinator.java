@@ -93,7 +93,7 @@ public final class PurgeCoordinator {
     }
 
     private CompletableFuture<?> step() {
-        long index = reads.read(view -> view.outbox().purge().pendingIndex());
+        long index = reads.read(view -> view.erasures().purge().pendingIndex());
         if (index == 0) {
             waitingFor = List.of();
             return CompletableFuture.completedFuture(null);

@@ -108,7 +108,7 @@ final class RestoreTest {
         assertThat(checkpoints).hasSize(1);
         checkpoints.get(0).verify();
         try (StateMachine machine = StateMachine.open(directory.resolve("live"), checkpoints.get(0))) {
-            assertThat(machine.view().outbox().isOnHold()).isTrue();
+            assertThat(machine.view().schedules().isOnHold()).isTrue();
             assertThat(DataDirectory.ownerOf(config.dataDir()).orElseThrow().restoredIndex())
                     .isEqualTo(machine.view().applied().index())
                     .isEqualTo(POSITION.index() + 1);

@@ -7,7 +7,10 @@ import io.peerlink.state.v1.GroupRecord;
 import io.peerlink.state.v1.ScheduleRecord;
 import io.peerlink.state.v1.ScheduleState;
 import io.peerlink.statemachine.Conversations;
-import io.peerlink.statemachine.OutboxView;
+import io.peerlink.statemachine.ScheduleView;
+import io.peerlink.statemachine.ErasureView;
+import io.peerlink.statemachine.EndingView;
+
 import io.peerlink.statemachine.Rejection;
 import io.peerlink.statemachine.store.KeyCodec;
 import io.peerlink.statemachine.store.Rows;
@@ -51,26 +54,26 @@ public final class Schedules {
         }
     }
 
-    static OutboxView.State state(ScheduleState stored) {
+    static ScheduleView.State state(ScheduleState stored) {
         return switch (stored) {
-            case SCHEDULE_PENDING -> OutboxView.State.SCHEDULED;
-            case SCHEDULE_SENT -> OutboxView.State.SENT;
-            case SCHEDULE_FAILED -> OutboxView.State.FAILED;
-            case SCHEDULE_CANCELLED -> OutboxView.State.CANCELLED;
+            case SCHEDULE_PENDING -> ScheduleView.State.SCHEDULED;
+            case SCHEDULE_SENT -> ScheduleView.State.SENT;
+            case SCHEDULE_FAILED -> ScheduleView.State.FAILED;
+            case SCHEDULE_CANCELLED -> ScheduleView.State.CANCELLED;
             case UNRECOGNIZED -> throw new IllegalStateException("unknown schedule state in the tables");
         };
     }
 
-    public static OutboxView.Schedule view(String sender, long id, ScheduleRecord schedule) {
-        OutboxView.State state = state(schedule.getState());
-        return new OutboxView.Schedule(
+    public static ScheduleView.Schedule view(String sender, long id, ScheduleRecord schedule) {
+        ScheduleView.State state = state(schedule.getState());
+        return new ScheduleView.Schedule(
                 sender,
                 id,
                 schedule.getConversation(),
                 schedule.getCreatedAtMs(),
                 schedule.getDueAtMs(),
                 state,
-                state == OutboxView.State.SCHEDULED ? Optional.of(message(schedule)) : Optional.empty(),
+                state == ScheduleView.State.SCHEDULED ? Optional.of(message(schedule)) : Optional.empty(),
                 schedule.getSequence(),
                 Rejection.of(schedule.getRejection()));
     }

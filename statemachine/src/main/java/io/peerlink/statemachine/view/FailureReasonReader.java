@@ -1,7 +1,10 @@
 package io.peerlink.statemachine.view;
 
 import com.google.protobuf.ByteString;
-import io.peerlink.statemachine.OutboxView;
+import io.peerlink.statemachine.ScheduleView;
+import io.peerlink.statemachine.ErasureView;
+import io.peerlink.statemachine.EndingView;
+
 import io.peerlink.statemachine.state.FailureReasons;
 import io.peerlink.statemachine.state.GroupVisibility;
 import io.peerlink.statemachine.state.JobRange;
@@ -14,11 +17,11 @@ import java.util.List;
 final class FailureReasonReader {
     private FailureReasonReader() {}
 
-    static OutboxView.ReasonPage read(Rows rows, String peer, String conversation, ByteString after, int reasonsMax) {
+    static EndingView.ReasonPage read(Rows rows, String peer, String conversation, ByteString after, int reasonsMax) {
         if (!GroupVisibility.knows(rows, conversation, peer)) {
-            return new OutboxView.ReasonPage(List.of(), ByteString.EMPTY);
+            return new EndingView.ReasonPage(List.of(), ByteString.EMPTY);
         }
-        PageScan<OutboxView.Reason> page = new PageScan<>(rows, after, reasonsMax);
+        PageScan<EndingView.Reason> page = new PageScan<>(rows, after, reasonsMax);
         byte[] all = KeyCodec.prefix(conversation);
         if (rows.get(Tables.QUEUES, KeyCodec.name(conversation)) != null) {
             page.scan(Tables.JOBS, all, all, row -> ofJobs(peer, new JobRange(row.lastNumber(), row.value())));
@@ -33,20 +36,20 @@ final class FailureReasonReader {
                                 || FailureReasons.sender(rows, row, page::charge)
                                         .equals(peer));
                 return listed
-                        ? List.of(new OutboxView.Reason(row.lastNumber(), row.lastNumber(), author, reason))
+                        ? List.of(new EndingView.Reason(row.lastNumber(), row.lastNumber(), author, reason))
                         : List.of();
             });
         }
-        return new OutboxView.ReasonPage(page.items(), page.next());
+        return new EndingView.ReasonPage(page.items(), page.next());
     }
 
-    private static List<OutboxView.Reason> ofJobs(String peer, JobRange jobs) {
+    private static List<EndingView.Reason> ofJobs(String peer, JobRange jobs) {
         return jobs.attempts()
                 .filter(attempt -> FailureReasons.isFromPeer(attempt.getReason()))
                 .filter(attempt -> attempt.getWorker().equals(peer)
                         || jobs.run().getSender().equals(peer))
                 .map(attempt ->
-                        new OutboxView.Reason(jobs.first(), jobs.last(), attempt.getWorker(), attempt.getReason()))
+                        new EndingView.Reason(jobs.first(), jobs.last(), attempt.getWorker(), attempt.getReason()))
                 .toList();
     }
 }

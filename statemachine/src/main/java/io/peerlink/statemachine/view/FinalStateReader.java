@@ -3,7 +3,10 @@ package io.peerlink.statemachine.view;
 import com.google.protobuf.ByteString;
 import io.peerlink.state.v1.FinalStateRecord;
 import io.peerlink.statemachine.LogPosition;
-import io.peerlink.statemachine.OutboxView;
+import io.peerlink.statemachine.ScheduleView;
+import io.peerlink.statemachine.ErasureView;
+import io.peerlink.statemachine.EndingView;
+
 import io.peerlink.statemachine.StateView.MessageStatus;
 import io.peerlink.statemachine.StateView.RecipientView;
 import io.peerlink.statemachine.state.FinalStates;
@@ -17,7 +20,7 @@ import java.util.Optional;
 final class FinalStateReader {
     private FinalStateReader() {}
 
-    static Optional<OutboxView.FinalStatus> read(Rows rows, String sender, String conversation, long sequence) {
+    static Optional<EndingView.FinalStatus> read(Rows rows, String sender, String conversation, long sequence) {
         FinalStateRecord record = FinalStates.find(rows, conversation, sequence);
         if (record == null || !record.getSender().equals(sender)) {
             return Optional.empty();
@@ -30,7 +33,7 @@ final class FinalStateReader {
                         : record.getRecipientsList().stream()
                                 .map(FinalStateReader::recipient)
                                 .toList());
-        return Optional.of(new OutboxView.FinalStatus(
+        return Optional.of(new EndingView.FinalStatus(
                 new MessageStatus(
                         sender,
                         LogPosition.NONE,

@@ -7,7 +7,10 @@ import io.peerlink.statemachine.Formats;
 import io.peerlink.statemachine.GroupView;
 import io.peerlink.statemachine.IsolationView;
 import io.peerlink.statemachine.LogPosition;
-import io.peerlink.statemachine.OutboxView;
+import io.peerlink.statemachine.ScheduleView;
+import io.peerlink.statemachine.ErasureView;
+import io.peerlink.statemachine.EndingView;
+
 import io.peerlink.statemachine.QueueView;
 import io.peerlink.statemachine.StateDigest;
 import io.peerlink.statemachine.StateView;
@@ -298,9 +301,13 @@ public final class SnapshotStateView implements StateView {
     }
 
     @Override
-    public OutboxView outbox() {
-        return new SnapshotOutboxView(store, this::clockMs);
-    }
+    public ScheduleView schedules() { return new SnapshotScheduleView(store, this::clockMs); }
+
+@Override
+public ErasureView erasures() { return new SnapshotErasureView(store); }
+
+@Override
+public EndingView endings() { return new SnapshotEndingView(store); }
 
     @Override
     public GroupView groups() {

@@ -297,7 +297,7 @@ final class ArchitectureTest {
                 .and()
                 .haveNameNotMatching(
                         ".*\\.edge\\.\\w+\\.(\\w+Mapper|Signals|SessionSignals|RemoteActivity|QueueHandler|"
-                                + "QueueAdministration|OutboxHandler|ErasureHandler|"
+                                + "QueueAdministration|ScheduleHandler|WithdrawHandler|ErasureHandler|"
                                 + "CommandFuture|TokenHandler|SubmitHandler|InboxHandler|AccessChanges|OperatorChanges|CommandWriter|AttachedSession)(\\$.*)?")
                 .should()
                 .dependOnClassesThat()

@@ -1,7 +1,9 @@
 package io.peerlink.cli.command.admin;
 
 import io.peerlink.cli.options.CommonOptions;
-import io.peerlink.cli.output.OutboxViews;
+import io.peerlink.cli.output.ScheduleViews;
+import io.peerlink.cli.output.NoticeViews;
+import io.peerlink.cli.output.ErasureViews;
 import io.peerlink.cli.output.OutputFormat;
 import io.peerlink.cli.output.Printer;
 import io.peerlink.cli.output.Table;
@@ -136,7 +138,7 @@ public final class AdminCommand extends GovernanceCommands implements Runnable {
                     boolean now) {
         options()
                 .printer()
-                .print(OutboxViews.erasure(options().operators().admin().erasePeer(peer, now)));
+                .print(ErasureViews.erasure(options().operators().admin().erasePeer(peer, now)));
         return 0;
     }
 
@@ -144,7 +146,7 @@ public final class AdminCommand extends GovernanceCommands implements Runnable {
     int erasure(@Parameters(paramLabel = "PEER") String peer) {
         options()
                 .printer()
-                .print(OutboxViews.erasure(options().operators().admin().erasure(peer)));
+                .print(ErasureViews.erasure(options().operators().admin().erasure(peer)));
         return 0;
     }
 

@@ -8,7 +8,9 @@ import io.peerlink.cli.exec.MessageRunner;
 import io.peerlink.cli.exec.Program;
 import io.peerlink.cli.exec.StopSignal;
 import io.peerlink.cli.options.CommonOptions;
-import io.peerlink.cli.output.OutboxViews;
+import io.peerlink.cli.output.ScheduleViews;
+import io.peerlink.cli.output.NoticeViews;
+import io.peerlink.cli.output.ErasureViews;
 import io.peerlink.cli.output.OutputEvent;
 import io.peerlink.cli.output.Printer;
 import io.peerlink.cli.output.StandardStreams;
@@ -182,7 +184,7 @@ public final class ListenCommand implements Callable<Integer> {
         };
         AtomicBoolean printing = new AtomicBoolean();
         if (notices) {
-            task.client().onNotice(notice -> OutboxViews.notice(notice).ifPresent(task.printer()::print));
+            task.client().onNotice(notice -> NoticeViews.notice(notice).ifPresent(task.printer()::print));
         }
         subscription.complete(task.client().subscribe(options, message -> {
             printing.set(true);

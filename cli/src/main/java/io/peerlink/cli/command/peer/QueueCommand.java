@@ -5,7 +5,9 @@ import io.peerlink.cli.error.ExitCode;
 import io.peerlink.cli.options.ListOptions;
 import io.peerlink.cli.output.EventType;
 import io.peerlink.cli.output.OperatorTables;
-import io.peerlink.cli.output.OutboxViews;
+import io.peerlink.cli.output.ScheduleViews;
+import io.peerlink.cli.output.NoticeViews;
+import io.peerlink.cli.output.ErasureViews;
 import io.peerlink.cli.output.OutputEvent;
 import io.peerlink.cli.output.QueueTables;
 import io.peerlink.client.JobStatus;
@@ -222,12 +224,12 @@ public final class QueueCommand implements Runnable {
                     operator -> list.<ScheduledJob>print(
                             operator.printer(),
                             (cursor, limit) -> operator.inspection().scheduledJobs(name, cursor, limit),
-                            jobs -> OutboxViews.scheduledJobs(
+                            jobs -> ScheduleViews.scheduledJobs(
                                     jobs, operator.printer().format())),
                     task -> task.print(
                             list,
                             task.client().queue(name)::scheduled,
-                            jobs -> OutboxViews.scheduledJobs(
+                            jobs -> ScheduleViews.scheduledJobs(
                                     jobs, task.printer().format())));
         }
         return OperatorTask.runEither(

@@ -4,7 +4,9 @@ import io.peerlink.cli.error.CliException;
 import io.peerlink.cli.error.ExitCode;
 import io.peerlink.cli.options.ListOptions;
 import io.peerlink.cli.output.OperatorTables;
-import io.peerlink.cli.output.OutboxViews;
+import io.peerlink.cli.output.ScheduleViews;
+import io.peerlink.cli.output.NoticeViews;
+import io.peerlink.cli.output.ErasureViews;
 import io.peerlink.client.MessageId;
 import io.peerlink.client.Page;
 import io.peerlink.client.Schedule;
@@ -49,8 +51,8 @@ public final class ScheduledCommand implements Runnable {
                                 ? task.client().schedules().listFailed(conversation, cursor, limit)
                                 : task.client().schedules().list(conversation, cursor, limit),
                         page -> failed
-                                ? OutboxViews.failedSchedules(page)
-                                : OutboxViews.schedules(page, task.printer().format())));
+                                ? ScheduleViews.failedSchedules(page)
+                                : ScheduleViews.schedules(page, task.printer().format())));
     }
 
     private static void listAll(OperatorTask operator, String conversation, boolean failed, ListOptions list)
@@ -85,7 +87,7 @@ public final class ScheduledCommand implements Runnable {
                         "the message was already sent as " + sent,
                         "cancel it with: peerlink cancel " + sent);
             }
-            task.printer().print(OutboxViews.ended(schedule));
+            task.printer().print(ScheduleViews.ended(schedule));
         });
     }
 

@@ -3,7 +3,9 @@ package io.peerlink.cli.command.peer;
 import io.peerlink.cli.connect.ConversationName;
 import io.peerlink.cli.error.CliException;
 import io.peerlink.cli.error.ExitCode;
-import io.peerlink.cli.output.OutboxViews;
+import io.peerlink.cli.output.ScheduleViews;
+import io.peerlink.cli.output.NoticeViews;
+import io.peerlink.cli.output.ErasureViews;
 import io.peerlink.cli.output.OutputEvent;
 import io.peerlink.cli.output.ResultTables;
 import io.peerlink.client.MessageId;
@@ -107,7 +109,7 @@ public final class SendCommand implements Callable<Integer> {
             if (delay != null || at != null) {
                 Schedules schedules = task.client().schedules();
                 task.printer()
-                        .print(OutboxViews.scheduled(task.await(
+                        .print(ScheduleViews.scheduled(task.await(
                                 at != null
                                         ? schedules.sendAt(complete, at)
                                         : schedules.sendAfter(complete, Objects.requireNonNull(delay)))));

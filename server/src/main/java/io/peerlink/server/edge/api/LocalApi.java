@@ -21,8 +21,9 @@ import io.peerlink.server.edge.chat.ChatChanges;
 import io.peerlink.server.edge.chat.ChatHandler;
 import io.peerlink.server.edge.chat.KeptContentType;
 import io.peerlink.server.edge.inbox.InboxHandler;
-import io.peerlink.server.edge.outbox.ErasureHandler;
-import io.peerlink.server.edge.outbox.OutboxHandler;
+import io.peerlink.server.edge.withdraw.ErasureHandler;
+import io.peerlink.server.edge.schedule.ScheduleHandler;
+import io.peerlink.server.edge.withdraw.WithdrawHandler;
 import io.peerlink.server.edge.protocol.AccessChanges;
 import io.peerlink.server.edge.protocol.FrameMapper;
 import io.peerlink.server.edge.protocol.OperatorChanges;
@@ -149,11 +150,12 @@ public final class LocalApi implements ClientApi, BackupApi {
                 new AccountHandler(config.clusterId(), changes, context.work()),
                 tokens);
         QueueAdministration queueChanges = new QueueAdministration(writes, queues, reads, context.work());
-        OutboxHandler outbox = new OutboxHandler(writes, reads, context.signals(), context.work());
+        WithdrawHandler withdrawals = new WithdrawHandler(writes, reads, context.signals(), context.work());
         ErasureHandler erasures =
                 new ErasureHandler(writes, context.sessions(), reads, context.work(), context.timer());
         bindQueueOperations(queues, queueChanges);
-        bindOutboxOperations(outbox, erasures);
+        bindSchedules(new ScheduleHandler(writes, reads, context.work()));
+bindWithdrawals(withdrawals, erasures);
         bindChatOperations(
                 new ChatHandler(context.signals(), admission, mapper.chat().confinedIssuers(), isolated),
                 new ChatChanges(writes));
@@ -168,13 +170,13 @@ public final class LocalApi implements ClientApi, BackupApi {
             bindClusterOperations(new ClusterHandler(adminContext, cluster, gate), admin);
             bindInspection(admin, queues, tokens);
             bindOperatorChanges(admin, new OperatorChanges(context.batcher(), mapper, config.limits()));
-            bindQueueInspection(admin, queueChanges, outbox);
+            bindQueueInspection(admin, queueChanges, withdrawals);
             bindErasures(admin, erasures, cluster.purges()::waitingFor);
             bindApplications(
                     admin,
                     new GroupHandler(writes, reads, isolated, context.work()),
                     new BackEndHandler(config, writes, reads));
-            bindManagedGroups(admin, new ManagedGroupHandler(config, writes, reads, context.work()), outbox);
+            bindManagedGroups(admin, new ManagedGroupHandler(config, writes, reads, context.work()), withdrawals);
             bindWebhooks(admin, new WebhookHandler(context, writes, reads, cluster.webhooks()));
         }
     }
@@ -236,13 +238,16 @@ public final class LocalApi implements ClientApi, BackupApi {
         peer(Operations.PURGE_JOBS, (caller, request, call) -> changes.purge(changes.peer(caller), request));
     }
 
-    private void bindOutboxOperations(OutboxHandler outbox, ErasureHandler erasures) {
-        peer(Operations.CANCEL_MESSAGE, (caller, request, call) -> outbox.withdraw(caller, request, false));
-        peer(Operations.RETRACT_MESSAGE, (caller, request, call) -> outbox.withdraw(caller, request, true));
-        query(Operations.LIST_SCHEDULED, outbox::listScheduled);
-        query(Operations.LIST_FAILED_SCHEDULES, outbox::listFailed);
-        query(Operations.GET_SCHEDULED, outbox::getScheduled);
-        peer(Operations.CANCEL_SCHEDULED, (caller, request, call) -> outbox.cancelScheduled(caller, request));
+    private void bindSchedules(ScheduleHandler schedules) {
+        query(Operations.LIST_SCHEDULED, schedules::listScheduled);
+        query(Operations.LIST_FAILED_SCHEDULES, schedules::listFailed);
+        query(Operations.GET_SCHEDULED, schedules::getScheduled);
+        peer(Operations.CANCEL_SCHEDULED, (caller, request, call) -> schedules.cancelScheduled(caller, request));
+}
+
+private void bindWithdrawals(WithdrawHandler withdrawals, ErasureHandler erasures) {
+        peer(Operations.CANCEL_MESSAGE, (caller, request, call) -> withdrawals.withdraw(caller, request, false));
+        peer(Operations.RETRACT_MESSAGE, (caller, request, call) -> withdrawals.withdraw(caller, request, true));
         peer(Operations.ERASE_SELF, (caller, request, call) -> erasures.eraseSelf(caller, request));
     }
 
@@ -314,7 +319,7 @@ public final class LocalApi implements ClientApi, BackupApi {
         audited(admin, Operations.RELEASE_HOLD, (name, request) -> changes.releaseHold());
     }
 
-    private void bindQueueInspection(AdminHandler admin, QueueAdministration changes, OutboxHandler outbox) {
+    private void bindQueueInspection(AdminHandler admin, QueueAdministration changes, WithdrawHandler withdrawals) {
         audited(
                 admin,
                 Operations.RETRY_DEAD_JOBS,
@@ -331,7 +336,7 @@ public final class LocalApi implements ClientApi, BackupApi {
                 admin,
                 Operations.PURGE_ANY_JOBS,
                 (name, request) -> changes.purge(QueueAdministration.operator(name), request));
-        audited(admin, Operations.CANCEL_ANY_JOB, (name, job) -> outbox.withdrawAsOperator(name, job, false));
+        audited(admin, Operations.CANCEL_ANY_JOB, (name, job) -> withdrawals.withdrawAsOperator(name, job, false));
     }
 
     private void bindErasures(AdminHandler admin, ErasureHandler erasures, Supplier<List<String>> waitingFor) {
@@ -357,7 +362,7 @@ public final class LocalApi implements ClientApi, BackupApi {
         audited(admin, Operations.GRANT_BACK_END, (name, request) -> backEnds.grant(request));
     }
 
-    private void bindManagedGroups(AdminHandler admin, ManagedGroupHandler groups, OutboxHandler outbox) {
+    private void bindManagedGroups(AdminHandler admin, ManagedGroupHandler groups, WithdrawHandler withdrawals) {
         peer(Operations.ADD_MEMBERS, (caller, request, call) -> groups.addMembers(IssuerCaller.of(caller), request));
         peer(Operations.PUT_GROUP, (caller, request, call) -> groups.put(IssuerCaller.of(caller), request));
         query(
@@ -374,7 +379,7 @@ public final class LocalApi implements ClientApi, BackupApi {
         audited(
                 admin,
                 Operations.RETRACT_ANY_MESSAGE,
-                (name, message) -> outbox.withdrawAsOperator(name, message, true));
+                (name, message) -> withdrawals.withdrawAsOperator(name, message, true));
     }
 
     private void bindWebhooks(AdminHandler admin, WebhookHandler webhooks) {

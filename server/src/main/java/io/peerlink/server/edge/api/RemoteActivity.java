@@ -2,7 +2,7 @@ package io.peerlink.server.edge.api;
 
 import io.peerlink.log.v1.Command;
 import io.peerlink.server.edge.limits.PeerQuota;
-import io.peerlink.server.edge.outbox.ErasureHandler;
+import io.peerlink.server.edge.withdraw.ErasureHandler;
 import io.peerlink.server.edge.queue.ActiveWorkers;
 import io.peerlink.server.edge.session.EdgeContext;
 import io.peerlink.server.edge.session.SessionRegistry;

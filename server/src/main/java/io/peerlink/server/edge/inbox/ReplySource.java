@@ -10,7 +10,10 @@ import io.peerlink.server.edge.protocol.RouterException;
 import io.peerlink.server.edge.query.PeerQueries;
 import io.peerlink.statemachine.ChatView;
 import io.peerlink.statemachine.Conversations;
-import io.peerlink.statemachine.OutboxView;
+import io.peerlink.statemachine.ScheduleView;
+import io.peerlink.statemachine.ErasureView;
+import io.peerlink.statemachine.EndingView;
+
 import io.peerlink.statemachine.QueueView;
 import io.peerlink.statemachine.StateView;
 import java.util.Optional;
@@ -51,7 +54,7 @@ final class ReplySource implements LongPoll.Source<AwaitReplyResponse> {
         AwaitReplyResponse.Builder response = AwaitReplyResponse.newBuilder();
         Optional<StateView.MessageStatus> status = view.status(peer, conversation, sequence, false, "", RECIPIENTS_MAX)
                 .or(() ->
-                        view.outbox().finalStatus(peer, conversation, sequence).map(OutboxView.FinalStatus::status))
+                        view.endings().finalStatus(peer, conversation, sequence).map(EndingView.FinalStatus::status))
                 .or(() -> PeerQueries.statusAfterErasure(view, peer, conversation, sequence))
                 .filter(found -> found.sender().equals(peer));
         if (status.isPresent()) {

@@ -39,7 +39,10 @@ import io.peerlink.server.dispatch.InboxPump;
 import io.peerlink.server.edge.auth.Principal;
 import io.peerlink.server.edge.auth.Signatures;
 import io.peerlink.statemachine.Conversations;
-import io.peerlink.statemachine.OutboxView;
+import io.peerlink.statemachine.ScheduleView;
+import io.peerlink.statemachine.ErasureView;
+import io.peerlink.statemachine.EndingView;
+
 import io.peerlink.statemachine.Outcome.RequestResult;
 import io.peerlink.statemachine.Outcome.RequestRun;
 import io.peerlink.statemachine.Rejection;
@@ -285,7 +288,7 @@ public final class FrameMapper {
                     .setSchedule(scheduled.schedule())
                     .setDueAtMs(scheduled.dueAtMs())
                     .setSequence(scheduled.sequence())
-                    .setCancelled(scheduled.state() == OutboxView.State.CANCELLED);
+                    .setCancelled(scheduled.state() == ScheduleView.State.CANCELLED);
             scheduled.failure().map(ErrorMapper::error).ifPresent(outcome.getScheduledBuilder()::setError);
         } else if (run.result() instanceof RequestResult.Done done) {
             outcome.setDone(Done.newBuilder().setSubject(done.subject()).setAtMs(done.atMs()));

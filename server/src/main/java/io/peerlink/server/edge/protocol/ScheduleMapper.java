@@ -1,12 +1,18 @@
 package io.peerlink.server.edge.protocol;
 
+import io.peerlink.log.v1.Command;
+import io.peerlink.server.edge.auth.Principal;
+import io.peerlink.log.v1.CancelSchedule;
 import io.peerlink.log.v1.Schedule;
 import io.peerlink.protocol.v1.ListScheduledResponse;
 import io.peerlink.protocol.v1.ScheduleState;
 import io.peerlink.protocol.v1.ScheduledMessage;
 import io.peerlink.protocol.v1.Send;
 import io.peerlink.server.config.ServerConfig.Limits;
-import io.peerlink.statemachine.OutboxView;
+import io.peerlink.statemachine.ScheduleView;
+import io.peerlink.statemachine.ErasureView;
+import io.peerlink.statemachine.EndingView;
+
 import io.peerlink.statemachine.StateView.MessagesView;
 import java.time.Duration;
 import java.util.List;
@@ -31,7 +37,7 @@ public final class ScheduleMapper {
                 .setBytesMax(limits.scheduleBytesPerPeer());
     }
 
-    public static ListScheduledResponse.Builder list(List<OutboxView.Schedule> schedules, boolean withContent) {
+    public static ListScheduledResponse.Builder list(List<ScheduleView.Schedule> schedules, boolean withContent) {
         return ListScheduledResponse.newBuilder()
                 .addAllScheduled(schedules.stream()
                         .map(schedule -> scheduled(schedule, withContent))
@@ -39,7 +45,7 @@ public final class ScheduleMapper {
     }
 
     /** @param withContent whether the caller may read bodies and headers */
-    public static ScheduledMessage scheduled(OutboxView.Schedule schedule, boolean withContent) {
+    public static ScheduledMessage scheduled(ScheduleView.Schedule schedule, boolean withContent) {
         ScheduledMessage.Builder scheduled = ScheduledMessage.newBuilder()
                 .setSender(schedule.sender())
                 .setSchedule(schedule.id())
@@ -64,12 +70,22 @@ public final class ScheduleMapper {
         return scheduled.build();
     }
 
-    private static ScheduleState state(OutboxView.State state) {
+    private static ScheduleState state(ScheduleView.State state) {
         return switch (state) {
             case SCHEDULED -> ScheduleState.SCHEDULE_PENDING;
             case SENT -> ScheduleState.SCHEDULE_SENT;
             case FAILED -> ScheduleState.SCHEDULE_FAILED;
             case CANCELLED -> ScheduleState.SCHEDULE_CANCELLED;
         };
+    }
+
+    /** @param conversation empty for any */
+    public static Command cancel(Principal caller, long schedule, String conversation) {
+        return Command.newBuilder()
+                .setCancelSchedule(CancelSchedule.newBuilder()
+                        .setCaller(FrameMapper.caller(caller))
+                        .setSchedule(schedule)
+                        .setConversation(conversation))
+                .build();
     }
 }

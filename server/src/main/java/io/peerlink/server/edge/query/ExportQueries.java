@@ -10,7 +10,10 @@ import io.peerlink.protocol.v1.ListOwnReactionsRequest;
 import io.peerlink.protocol.v1.ListOwnReactionsResponse;
 import io.peerlink.server.edge.auth.Principal;
 import io.peerlink.server.edge.protocol.Names;
-import io.peerlink.statemachine.OutboxView;
+import io.peerlink.statemachine.ScheduleView;
+import io.peerlink.statemachine.ErasureView;
+import io.peerlink.statemachine.EndingView;
+
 import io.peerlink.statemachine.StateView;
 import io.peerlink.statemachine.TimelineView;
 import java.util.List;
@@ -31,7 +34,7 @@ public final class ExportQueries {
     public static ListFailureReasonsResponse listFailureReasons(
             Principal caller, StateView view, ListFailureReasonsRequest request) {
         String conversation = PeerQueries.conversation(caller.peer(), view, request.getConversation());
-        OutboxView.ReasonPage page = view.outbox()
+        EndingView.ReasonPage page = view.endings()
                 .failureReasons(
                         caller.peer(),
                         conversation,
@@ -40,7 +43,7 @@ public final class ExportQueries {
         ListFailureReasonsResponse.Builder response = ListFailureReasonsResponse.newBuilder()
                 .setConversation(conversation)
                 .setCursor(PageCursors.encode(page.next()));
-        for (OutboxView.Reason reason : page.reasons()) {
+        for (EndingView.Reason reason : page.reasons()) {
             response.addReasonsBuilder()
                     .setFromSequence(reason.firstSequence())
                     .setUpToSequence(reason.lastSequence())
@@ -53,7 +56,7 @@ public final class ExportQueries {
     public static ListInstanceLabelsResponse listInstanceLabels(
             Principal caller, StateView view, ListInstanceLabelsRequest request) {
         String queue = Names.require(request.getQueue());
-        OutboxView.LabelPage page = view.outbox()
+        EndingView.LabelPage page = view.endings()
                 .instanceLabels(
                         caller.peer(),
                         queue,

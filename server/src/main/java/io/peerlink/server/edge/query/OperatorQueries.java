@@ -70,13 +70,13 @@ public final class OperatorQueries {
         String peer =
                 request.getPeer().isEmpty() ? "" : PeerQueries.requirePeer(view, Names.require(request.getPeer()));
         return Pages.of(
-                view.outbox()
+                view.schedules()
                         .schedules(peer, "", PageCursors.decode(request.getAfter()), Pages.size(request.getPageSize())),
                 false);
     }
 
     public static HoldState getHold(StateView view, HoldRequest request) {
-        return HoldState.newBuilder().setHeld(view.outbox().isOnHold()).build();
+        return HoldState.newBuilder().setHeld(view.schedules().isOnHold()).build();
     }
 
     public ListPeersResponse listPeers(StateView view, ListPeersRequest request) {

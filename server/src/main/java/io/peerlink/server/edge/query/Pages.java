@@ -4,7 +4,10 @@ import io.peerlink.protocol.v1.ErrorCode;
 import io.peerlink.protocol.v1.ListScheduledResponse;
 import io.peerlink.server.edge.protocol.RouterException;
 import io.peerlink.server.edge.protocol.ScheduleMapper;
-import io.peerlink.statemachine.OutboxView;
+import io.peerlink.statemachine.ScheduleView;
+import io.peerlink.statemachine.ErasureView;
+import io.peerlink.statemachine.EndingView;
+
 
 /** The limits that all paged queries and long polls share. */
 public final class Pages {
@@ -27,7 +30,7 @@ public final class Pages {
         return requested;
     }
 
-    public static ListScheduledResponse of(OutboxView.SchedulePage page, boolean withContent) {
+    public static ListScheduledResponse of(ScheduleView.SchedulePage page, boolean withContent) {
         return ScheduleMapper.list(page.schedules(), withContent)
                 .setCursor(PageCursors.encode(page.next()))
                 .build();

@@ -100,7 +100,7 @@ public final class PeerQueries {
     /** A client that tracks each recipient would treat a partial list as complete, so a partial list needs the opt-in. */
     private static Optional<MessageStatus> statusAfterTrim(
             StateView view, String sender, String conversation, GetStatusRequest request) {
-        return view.outbox()
+        return view.endings()
                 .finalStatus(sender, conversation, request.getSequence())
                 .filter(known -> !known.partial() || request.getReportErased())
                 .map(known -> known.status()
@@ -110,7 +110,7 @@ public final class PeerQueries {
     /** Returns what is known of the sender's message to an erased peer: only the recipient's final state. */
     public static Optional<MessageStatus> statusAfterErasure(
             StateView view, String sender, String conversation, long sequence) {
-        return view.outbox()
+        return view.erasures()
                 .erasedRecipient(sender, conversation, sequence)
                 .map(recipient -> new MessageStatus(
                         sender, LogPosition.NONE, 0, 0, List.of(recipient), false, Optional.empty(), false));

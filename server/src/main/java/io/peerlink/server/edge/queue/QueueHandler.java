@@ -33,7 +33,10 @@ import io.peerlink.server.edge.session.PollContext;
 import io.peerlink.server.edge.session.UnaryAdmission;
 import io.peerlink.server.edge.session.WritePath;
 import io.peerlink.server.submit.CommandBatcher;
-import io.peerlink.statemachine.OutboxView;
+import io.peerlink.statemachine.ScheduleView;
+import io.peerlink.statemachine.ErasureView;
+import io.peerlink.statemachine.EndingView;
+
 import io.peerlink.statemachine.Outcome;
 import io.peerlink.statemachine.QueueView;
 import io.peerlink.statemachine.Rejection;
@@ -220,9 +223,9 @@ public final class QueueHandler {
         return Pages.of(scheduled(view, requireQueue(view, request.getConversation()), request), false);
     }
 
-    private static OutboxView.SchedulePage scheduled(
+    private static ScheduleView.SchedulePage scheduled(
             StateView view, QueueView.Summary queue, ListScheduledRequest request) {
-        return view.outbox()
+        return view.schedules()
                 .scheduledJobs(queue.name(), PageCursors.decode(request.getAfter()), Pages.size(request.getPageSize()));
     }
 

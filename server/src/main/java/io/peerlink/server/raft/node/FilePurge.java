@@ -51,7 +51,7 @@ final class FilePurge {
     /** Takes one step, and returns true if it needs a new checkpoint. */
     boolean run() {
         long opening = stateMachine.openings();
-        long index = stateMachine.read(view -> view.outbox().purge().pendingIndex());
+        long index = stateMachine.read(view -> view.erasures().purge().pendingIndex());
         if (index == 0 || index == purgedIndex()) {
             return false;
         }

@@ -14,7 +14,8 @@ import io.peerlink.server.edge.web.routes.group.ManagedGroupRoutes;
 import io.peerlink.server.edge.web.routes.group.MembershipRoutes;
 import io.peerlink.server.edge.web.routes.message.InboxRoutes;
 import io.peerlink.server.edge.web.routes.message.MessageRoutes;
-import io.peerlink.server.edge.web.routes.message.OutboxRoutes;
+import io.peerlink.server.edge.web.routes.message.WithdrawRoutes;
+import io.peerlink.server.edge.web.routes.message.ScheduleRoutes;
 import io.peerlink.server.edge.web.routes.message.ReplyRoutes;
 import io.peerlink.server.edge.web.routes.operator.InspectionRoutes;
 import io.peerlink.server.edge.web.routes.operator.OperatorRoutes;
@@ -53,7 +54,7 @@ public final class Routes {
                         ReplyRoutes.all(),
                         ChatRoutes.all(),
                         TimelineRoutes.all(),
-                        OutboxRoutes.all(),
+                        WithdrawRoutes.all(), ScheduleRoutes.all(),
                         QueueRoutes.all(),
                         JobRoutes.all(),
                         GroupRoutes.all(),

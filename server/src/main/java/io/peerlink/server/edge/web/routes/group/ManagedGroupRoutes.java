@@ -14,7 +14,8 @@ import io.peerlink.server.edge.web.http.Reply;
 import io.peerlink.server.edge.web.http.Route;
 import io.peerlink.server.edge.web.routes.common.Json;
 import io.peerlink.server.edge.web.routes.common.MessageJson;
-import io.peerlink.server.edge.web.routes.message.OutboxRoutes;
+import io.peerlink.server.edge.web.routes.message.WithdrawRoutes;
+import io.peerlink.server.edge.web.routes.message.ScheduleRoutes;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
@@ -57,7 +58,7 @@ public final class ManagedGroupRoutes {
                         .withAccess(Route.Access.OPERATOR),
                 Route.of(
                                 "DELETE /v1/cluster/groups/{group}/messages/{n}",
-                                exchange -> OutboxRoutes.withdraw(
+                                exchange -> WithdrawRoutes.withdraw(
                                         exchange, Operations.RETRACT_ANY_MESSAGE, exchange.path("group")))
                         .withAccess(Route.Access.OPERATOR));
     }

@@ -98,7 +98,7 @@ public final class MessageRoutes {
                         "omit wait, and read the result from the inbox or the schedule");
             }
             return send(exchange, request)
-                    .thenApply(response -> OutboxRoutes.accepted(exchange, response.getScheduled()));
+                    .thenApply(response -> ScheduleRoutes.accepted(exchange, response.getScheduled()));
         }
         return send(exchange, request).thenApply(SubmitResponse::getSent).thenCompose(sent -> {
             JsonObject body = Json.object(

@@ -13,7 +13,8 @@ import io.peerlink.server.edge.web.http.Parameters;
 import io.peerlink.server.edge.web.http.Reply;
 import io.peerlink.server.edge.web.http.Route;
 import io.peerlink.server.edge.web.routes.common.Json;
-import io.peerlink.server.edge.web.routes.message.OutboxRoutes;
+import io.peerlink.server.edge.web.routes.message.WithdrawRoutes;
+import io.peerlink.server.edge.web.routes.message.ScheduleRoutes;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
@@ -47,7 +48,7 @@ public final class RecoveryRoutes {
                 .setPageSize(exchange.query().pageSize())
                 .build();
         return exchange.call(Operations.LIST_PEER_SCHEDULES, request)
-                .thenApply(page -> OutboxRoutes.page(exchange, page));
+                .thenApply(page -> ScheduleRoutes.page(exchange, page));
     }
 
     private static CompletableFuture<Reply> cancelSchedule(Exchange exchange) {
@@ -55,7 +56,7 @@ public final class RecoveryRoutes {
                 .setPeer(exchange.path("peer"))
                 .setSchedule(Parameters.parseNumber("the schedule id", exchange.path("schedule")));
         return exchange.callIdempotent(Operations.CANCEL_PEER_SCHEDULE, request::build)
-                .thenApply(scheduled -> OutboxRoutes.cancelled(exchange, scheduled));
+                .thenApply(scheduled -> ScheduleRoutes.cancelled(exchange, scheduled));
     }
 
     private static CompletableFuture<Reply> removeWebhook(Exchange exchange) {

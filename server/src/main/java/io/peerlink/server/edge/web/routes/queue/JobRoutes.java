@@ -16,7 +16,8 @@ import io.peerlink.server.edge.web.http.Reply;
 import io.peerlink.server.edge.web.http.Route;
 import io.peerlink.server.edge.web.routes.common.Json;
 import io.peerlink.server.edge.web.routes.common.MessageJson;
-import io.peerlink.server.edge.web.routes.message.OutboxRoutes;
+import io.peerlink.server.edge.web.routes.message.WithdrawRoutes;
+import io.peerlink.server.edge.web.routes.message.ScheduleRoutes;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
@@ -30,12 +31,12 @@ public final class JobRoutes {
                         .withQuery("state", "after", "limit"),
                 Route.of(
                                 "GET /v1/queues/{queue}/scheduled",
-                                exchange -> OutboxRoutes.list(
+                                exchange -> ScheduleRoutes.list(
                                         exchange, Operations.LIST_SCHEDULED_JOBS, exchange.path("queue")))
                         .withQuery("after", "limit"),
                 Route.of(
                                 "GET /v1/cluster/queues/{queue}/scheduled",
-                                exchange -> OutboxRoutes.list(
+                                exchange -> ScheduleRoutes.list(
                                         exchange, Operations.LIST_ANY_SCHEDULED_JOBS, exchange.path("queue")))
                         .withQuery("after", "limit")
                         .withAccess(Route.Access.OPERATOR),
@@ -49,7 +50,7 @@ public final class JobRoutes {
                         .withAccess(Route.Access.OPERATOR),
                 Route.of(
                                 "POST /v1/cluster/queues/{queue}/jobs/{n}/cancel",
-                                exchange -> OutboxRoutes.withdraw(
+                                exchange -> WithdrawRoutes.withdraw(
                                         exchange, Operations.CANCEL_ANY_JOB, exchange.path("queue")))
                         .withAccess(Route.Access.OPERATOR));
     }

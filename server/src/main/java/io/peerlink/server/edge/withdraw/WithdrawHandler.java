@@ -1,4 +1,4 @@
-package io.peerlink.server.edge.outbox;
+package io.peerlink.server.edge.withdraw;
 
 import io.peerlink.log.v1.Command;
 import io.peerlink.log.v1.Withdraw;
@@ -13,7 +13,7 @@ import io.peerlink.server.edge.auth.Principal;
 import io.peerlink.server.edge.auth.Scope;
 import io.peerlink.server.edge.limits.PeerQuota;
 import io.peerlink.server.edge.protocol.CommandFuture;
-import io.peerlink.server.edge.protocol.OutboxMapper;
+import io.peerlink.server.edge.protocol.WithdrawMapper;
 import io.peerlink.server.edge.protocol.Permissions;
 import io.peerlink.server.edge.protocol.RouterException;
 import io.peerlink.server.edge.protocol.ScheduleMapper;
@@ -24,7 +24,10 @@ import io.peerlink.server.edge.session.WritePath;
 import io.peerlink.server.edge.signal.Signals;
 import io.peerlink.server.raft.LinearizableReads;
 import io.peerlink.server.submit.CommandBatcher;
-import io.peerlink.statemachine.OutboxView;
+import io.peerlink.statemachine.ScheduleView;
+import io.peerlink.statemachine.ErasureView;
+import io.peerlink.statemachine.EndingView;
+
 import io.peerlink.statemachine.Outcome;
 import io.peerlink.statemachine.Rejection;
 import io.peerlink.statemachine.StateView;
@@ -34,17 +37,21 @@ import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
 
-/** Serves the {@code Outbox} service. Every method throws, or fails with, {@link RouterException}. Thread-safe. */
-public final class OutboxHandler {
+/** Cancels and retracts messages. Every method throws, or fails with, {@link RouterException}. Thread-safe. */
+public final class WithdrawHandler {
     private static final int RECIPIENTS_MAX = 1_000;
+
     private static final String REPEAT = "the request is safe to repeat";
 
     private final WritePath writes;
+
     private final LinearizableReads reads;
+
     private final Signals signals;
+
     private final Executor work;
 
-    public OutboxHandler(WritePath writes, LinearizableReads reads, Signals signals, Executor work) {
+    public WithdrawHandler(WritePath writes, LinearizableReads reads, Signals signals, Executor work) {
         this.writes = writes;
         this.reads = reads;
         this.signals = signals;
@@ -53,11 +60,12 @@ public final class OutboxHandler {
 
     /** Cancels or retracts a message. */
     public CompletableFuture<GetStatusResponse> withdraw(Principal caller, MessageSelection message, boolean retract) {
-        PeerQuota quota = admit(caller);
-        return resolve(caller, message.getConversation())
+        PeerQuota quota = writes.admission().admit(caller.peer(), 0, 1);
+String name = message.getConversation();
+return CompletableFuture.supplyAsync(() -> reads.read(view -> name.isEmpty() ? "" : PeerQueries.conversation(caller.peer(), view, name)), work)
                 .thenCompose(conversation -> withdraw(
                         caller.peer(),
-                        OutboxMapper.withdraw(caller, conversation, message.getSequence(), retract),
+                        WithdrawMapper.withdraw(caller, conversation, message.getSequence(), retract),
                         rejection -> rejection == Rejection.NOT_PERMITTED
                                 // The caller has only one of the two scopes that permit a withdrawal.
                                 ? Permissions.missing(caller.has(Scope.MANAGE) ? Scope.INTERACT : Scope.MANAGE)
@@ -70,7 +78,7 @@ public final class OutboxHandler {
             String operator, MessageSelection message, boolean retract) {
         return withdraw(
                 CommandBatcher.ROUTER,
-                OutboxMapper.withdrawAsOperator(
+                WithdrawMapper.withdrawAsOperator(
                         operator, PeerQueries.conversation(message.getConversation()), message.getSequence(), retract),
                 writes.mapper()::error,
                 recipients -> {});
@@ -103,69 +111,5 @@ public final class OutboxHandler {
                 : view.trace(command.getConversation(), command.getSequence(), false, "", RECIPIENTS_MAX);
         return visible.map(status -> PeerQueries.response(command.getConversation(), status, true))
                 .orElseThrow(() -> new RouterException(writes.mapper().error(Rejection.UNKNOWN_MESSAGE)));
-    }
-
-    public ListScheduledResponse listScheduled(Principal caller, StateView view, ListScheduledRequest request) {
-        String peer = caller.peer();
-        OutboxView.SchedulePage page = view.outbox()
-                .schedules(
-                        peer,
-                        conversation(peer, view, request.getConversation()),
-                        PageCursors.decode(request.getAfter()),
-                        Pages.size(request.getPageSize()));
-        return Pages.of(page, caller.has(Scope.RECEIVE));
-    }
-
-    public ListScheduledResponse listFailed(Principal caller, StateView view, ListScheduledRequest request) {
-        String conversation = conversation(caller.peer(), view, request.getConversation());
-        return Pages.of(
-                view.outbox()
-                        .failedSchedules(
-                                caller.peer(),
-                                conversation,
-                                PageCursors.decode(request.getAfter()),
-                                Pages.size(request.getPageSize())),
-                false);
-    }
-
-    public ScheduledMessage getScheduled(Principal caller, StateView view, ScheduleSelection selection) {
-        String peer = caller.peer();
-        String conversation = conversation(peer, view, selection.getConversation());
-        return view.outbox()
-                .schedule(peer, selection.getSchedule())
-                .filter(schedule -> conversation.isEmpty() || conversation.equals(schedule.conversation()))
-                .map(schedule -> scheduled(caller, schedule))
-                .orElseThrow(() -> new RouterException(writes.mapper().error(Rejection.UNKNOWN_SCHEDULE)));
-    }
-
-    public CompletableFuture<ScheduledMessage> cancelScheduled(Principal caller, ScheduleSelection selection) {
-        admit(caller);
-
-        return resolve(caller, selection.getConversation())
-                .thenCompose(conversation -> submit(
-                        caller.peer(),
-                        OutboxMapper.cancelSchedule(caller, selection.getSchedule(), conversation),
-                        Outcome.ScheduleEnded.class))
-                .thenApply(ended -> scheduled(caller, ended.schedule()));
-    }
-
-    private static ScheduledMessage scheduled(Principal caller, OutboxView.Schedule schedule) {
-        return ScheduleMapper.scheduled(schedule, caller.has(Scope.RECEIVE));
-    }
-
-    private PeerQuota admit(Principal caller) {
-        return writes.admission().admit(caller.peer(), 0, 1);
-    }
-
-    private CompletableFuture<String> resolve(Principal caller, String name) {
-        return CompletableFuture.supplyAsync(() -> reads.read(view -> conversation(caller.peer(), view, name)), work);
-    }
-
-    private static String conversation(String peer, StateView view, String name) {
-        return name.isEmpty() ? "" : PeerQueries.conversation(peer, view, name);
-    }
-
-    private <T extends Outcome> CompletableFuture<T> submit(String source, Command command, Class<T> outcome) {
-        return new CommandFuture<>(outcome, writes.mapper()::error, REPEAT).submit(writes.batcher(), source, command);
     }
 }

@@ -8,8 +8,7 @@ import io.peerlink.state.v1.PurgeRecord;
 import io.peerlink.state.v1.ScheduleRecord;
 import io.peerlink.state.v1.ScheduleState;
 import io.peerlink.statemachine.Conversations;
-import io.peerlink.statemachine.OutboxView;
-import io.peerlink.statemachine.OutboxView.ErasureState;
+import io.peerlink.statemachine.ScheduleView;
 import io.peerlink.statemachine.StateView;
 import io.peerlink.statemachine.state.Entitlements;
 import io.peerlink.statemachine.state.Floors;
@@ -29,12 +28,13 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 
-/** Reads schedules, erasures and purges. Each call uses its own snapshot. Thread-safe. */
-final class SnapshotOutboxView implements OutboxView {
+/** Reads schedules. Each call uses its own snapshot. Thread-safe. */
+final class SnapshotScheduleView implements ScheduleView {
     private final RocksStore store;
+
     private final LongSupplier clockMs;
 
-    SnapshotOutboxView(RocksStore store, LongSupplier clockMs) {
+    SnapshotScheduleView(RocksStore store, LongSupplier clockMs) {
         this.store = store;
         this.clockMs = clockMs;
     }
@@ -105,89 +105,12 @@ final class SnapshotOutboxView implements OutboxView {
     }
 
     @Override
-    public Optional<StateView.RecipientView> erasedRecipient(String sender, String conversation, long sequence) {
-        try (ReadSnapshot rows = store.snapshot()) {
-            return Conversations.otherSide(conversation, sender)
-                    .filter(peer -> sequence > 0 && rows.get(Tables.ERASURES, KeyCodec.name(peer)) != null)
-                    .map(peer -> StatusReader.recipient(rows, conversation, sequence, peer, 0))
-                    .filter(recipient -> recipient.state() != StateView.RecipientState.SENT)
-                    // Below the floor, an ending may have been pruned, and the watermark alone would claim a delivery.
-                    .filter(recipient ->
-                            recipient.deliveredAtMs() == 0 || sequence >= Floors.of(rows, conversation, 1));
-        }
-    }
-
-    @Override
-    public Optional<FinalStatus> finalStatus(String sender, String conversation, long sequence) {
-        try (ReadSnapshot rows = store.snapshot()) {
-            return FinalStateReader.read(rows, sender, conversation, sequence);
-        }
-    }
-
-    @Override
-    public ReasonPage failureReasons(String peer, String conversation, ByteString after, int reasonsMax) {
-        try (ReadSnapshot rows = store.snapshot()) {
-            return FailureReasonReader.read(rows, peer, conversation, after, reasonsMax);
-        }
-    }
-
-    @Override
-    public LabelPage instanceLabels(String peer, String queue, ByteString after, int labelsMax) {
-        byte[] prefix = KeyCodec.prefix(queue);
-        try (ReadSnapshot rows = store.snapshot()) {
-            PageScan<Label> page = new PageScan<>(rows, after, labelsMax);
-            if (Entitlements.isParticipant(rows, queue, peer) || FormerMembers.find(rows, queue, peer) != null) {
-                page.scan(
-                        Tables.JOBS, prefix, prefix, row -> labels(peer, new JobRange(row.lastNumber(), row.value())));
-            }
-            return new LabelPage(page.items(), page.next());
-        }
-    }
-
-    private static List<Label> labels(String peer, JobRange jobs) {
-        return jobs.attempts()
-                .filter(attempt -> attempt.getWorker().equals(peer)
-                        && !attempt.getInstance().isEmpty())
-                .map(attempt -> new Label(jobs.first(), jobs.last(), attempt.getInstance()))
-                .distinct()
-                .toList();
-    }
-
-    @Override
     public long overdueMs() {
         long nowMs = clockMs.getAsLong();
         try (ReadSnapshot rows = store.backgroundSnapshot()) {
             return nowMs
                     - ScheduledTask.earliest(rows, ScheduledTask.Type.SCHEDULE, nowMs)
                             .orElse(nowMs);
-        }
-    }
-
-    @Override
-    public Optional<Erasure> erasure(String peer) {
-        try (ReadSnapshot rows = store.snapshot()) {
-            return Optional.ofNullable(rows.get(Tables.ERASURES, KeyCodec.name(peer)))
-                    .map(record ->
-                            new Erasure(state(rows, record), record.getRequestedAtMs(), record.getDeletedAtMs()));
-        }
-    }
-
-    private static ErasureState state(Rows rows, ErasureRecord erasure) {
-        if (erasure.getPhase() != ErasurePhase.ERASING_DONE) {
-            return ErasureState.HIDDEN;
-        }
-        return Purges.read(rows).getCompletedIndex() > erasure.getDeletedIndex()
-                ? ErasureState.PURGED
-                : ErasureState.DELETED;
-    }
-
-    @Override
-    public Purge purge() {
-        try (ReadSnapshot rows = store.snapshot()) {
-            PurgeRecord purge = Purges.read(rows);
-            return new Purge(
-                    purge.getRequestedIndex() > purge.getCompletedIndex() ? purge.getRequestedIndex() : 0,
-                    purge.getPendingSinceMs());
         }
     }
 }

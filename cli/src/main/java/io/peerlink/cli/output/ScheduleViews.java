@@ -11,9 +11,9 @@ import io.peerlink.client.admin.Erasure;
 import java.util.List;
 import java.util.Optional;
 
-/** The output for schedules, notices and erasures. JSON fields have the names that the HTTP API uses. */
-public final class OutboxViews {
-    private OutboxViews() {}
+/** The output for schedules. JSON fields have the names that the HTTP API uses. */
+public final class ScheduleViews {
+    private ScheduleViews() {}
 
     /** Describes the result of a send. If it repeated an idempotency key, the schedule may have ended. */
     public static OutputEvent scheduled(Schedule schedule) {
@@ -41,14 +41,14 @@ public final class OutboxViews {
                         EventType.SCHEDULE_CANCELLED, "Cancelled schedule " + id, List.of("schedule", id)));
     }
 
-    private static OutputEvent sent(long schedule, MessageId id) {
+    static OutputEvent sent(long schedule, MessageId id) {
         return new Described(
                 EventType.SCHEDULE_SENT,
                 "Schedule " + schedule + " sent as " + id,
                 List.of("schedule", Long.toString(schedule), "id", id.toString()));
     }
 
-    private static OutputEvent failed(long schedule, PeerLinkException error) {
+    static OutputEvent failed(long schedule, PeerLinkException error) {
         return new Described(
                 EventType.SCHEDULE_FAILED,
                 "Schedule " + schedule + " failed: " + error.getMessage(),
@@ -105,46 +105,10 @@ public final class OutboxViews {
     private static Object text(Schedule schedule, OutputFormat format) {
         return format == OutputFormat.JSON
                 ? schedule.content().flatMap(Schedule.Content::text)
-                : Table.orNotKnown(schedule.content().map(OutboxViews::text));
+                : Table.orNotKnown(schedule.content().map(ScheduleViews::text));
     }
 
     private static String text(Schedule.Content content) {
         return content.text().orElse("[" + content.contentType() + ", " + content.bytes() + " bytes]");
-    }
-
-    /** Returns empty for a kind of notice that this version does not know. */
-    public static Optional<OutputEvent> notice(Notice notice) {
-        if (notice instanceof Notice.Retracted range) {
-            String first = range.conversation() + "/" + range.fromSequence();
-            String last = range.conversation() + "/" + range.upToSequence();
-            return Optional.of(
-                    first.equals(last)
-                            ? new Described(
-                                    EventType.RETRACTED,
-                                    "Retracted " + last + " from " + range.sender(),
-                                    List.of("id", last, "sender", range.sender()))
-                            : new Described(
-                                    EventType.RETRACTED,
-                                    "Retracted all messages from " + range.sender() + " in " + range.conversation(),
-                                    List.of("id", last, "first_id", first, "sender", range.sender())));
-        }
-        if (notice instanceof Notice.ScheduleSent sent) {
-            return Optional.of(sent(sent.schedule(), sent.message()));
-        }
-        return notice instanceof Notice.ScheduleFailed failed
-                ? Optional.of(failed(failed.schedule(), failed.error()))
-                : Optional.empty();
-    }
-
-    public static Table erasure(Erasure erasure) {
-        JsonArray routers = new JsonArray();
-        erasure.waitingFor().forEach(routers::add);
-        return new Table(
-                List.of("peer", "state", "requested_at", "waiting_for"),
-                List.of(List.of(
-                        erasure.peer(),
-                        erasure.state(),
-                        erasure.requestedAt(),
-                        new Table.Cell(routers.isEmpty() ? "-" : String.join(",", erasure.waitingFor()), routers))));
     }
 }

@@ -24,33 +24,17 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** The routes for cancelling and retracting messages, and for schedules. */
-public final class OutboxRoutes {
-    private OutboxRoutes() {}
+/** The routes for scheduled messages. */
+public final class ScheduleRoutes {
+    private ScheduleRoutes() {}
 
     public static List<Route> all() {
         return List.of(
-                Route.of(
-                        "POST /v1/conversations/{name}/messages/{n}/cancel",
-                        exchange -> withdraw(exchange, Operations.CANCEL_MESSAGE, exchange.path("name"))),
-                Route.of(
-                        "DELETE /v1/conversations/{name}/messages/{n}",
-                        exchange -> withdraw(exchange, Operations.RETRACT_MESSAGE, exchange.path("name"))),
                 Route.of("GET /v1/scheduled", exchange -> list(exchange, "")).withQuery("state", "after", "limit"),
                 Route.of("GET /v1/conversations/{name}/scheduled", exchange -> list(exchange, exchange.path("name")))
                         .withQuery("state", "after", "limit"),
-                Route.of("GET /v1/conversations/{name}/scheduled/{schedule}", OutboxRoutes::get),
-                Route.of("DELETE /v1/conversations/{name}/scheduled/{schedule}", OutboxRoutes::cancel));
-    }
-
-    public static CompletableFuture<Reply> withdraw(
-            Exchange exchange, Operation<MessageSelection, GetStatusResponse> operation, String conversation) {
-        MessageSelection message = MessageSelection.newBuilder()
-                .setConversation(conversation)
-                .setSequence(MessageRoutes.sequence(exchange))
-                .build();
-        return exchange.callIdempotent(operation, () -> message)
-                .thenApply(status -> Reply.ok(MessageJson.status(status, message.getSequence(), true)));
+                Route.of("GET /v1/conversations/{name}/scheduled/{schedule}", ScheduleRoutes::get),
+                Route.of("DELETE /v1/conversations/{name}/scheduled/{schedule}", ScheduleRoutes::cancel));
     }
 
     static Reply accepted(Exchange exchange, AcceptedSchedule accepted) {

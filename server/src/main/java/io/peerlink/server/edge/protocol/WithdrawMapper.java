@@ -8,9 +8,9 @@ import io.peerlink.log.v1.Withdraw;
 import io.peerlink.server.edge.auth.Principal;
 import io.peerlink.server.edge.auth.Scope;
 
-/** Builds the commands that withdraw a message, cancel a schedule or erase a peer. Names and conversation ids must be canonical. */
-public final class OutboxMapper {
-    private OutboxMapper() {}
+/** Builds the commands that withdraw a message or erase a peer. Names and conversation ids must be canonical. */
+public final class WithdrawMapper {
+    private WithdrawMapper() {}
 
     public static Command withdraw(Principal caller, String conversation, long sequence, boolean retract) {
         return Command.newBuilder()
@@ -31,16 +31,6 @@ public final class OutboxMapper {
                         .setConversation(conversation)
                         .setRetract(retract)
                         .setSequence(sequence))
-                .build();
-    }
-
-    /** @param conversation empty for any */
-    public static Command cancelSchedule(Principal caller, long schedule, String conversation) {
-        return Command.newBuilder()
-                .setCancelSchedule(CancelSchedule.newBuilder()
-                        .setCaller(FrameMapper.caller(caller))
-                        .setSchedule(schedule)
-                        .setConversation(conversation))
                 .build();
     }
 

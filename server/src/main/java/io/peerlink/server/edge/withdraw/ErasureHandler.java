@@ -1,4 +1,4 @@
-package io.peerlink.server.edge.outbox;
+package io.peerlink.server.edge.withdraw;
 
 import io.peerlink.log.v1.Command;
 import io.peerlink.log.v1.ErasePeer;
@@ -11,14 +11,17 @@ import io.peerlink.protocol.v1.ErrorCode;
 import io.peerlink.server.edge.auth.Principal;
 import io.peerlink.server.edge.protocol.CommandFuture;
 import io.peerlink.server.edge.protocol.Names;
-import io.peerlink.server.edge.protocol.OutboxMapper;
+import io.peerlink.server.edge.protocol.WithdrawMapper;
 import io.peerlink.server.edge.protocol.RouterException;
 import io.peerlink.server.edge.session.SessionRegistry;
 import io.peerlink.server.edge.session.WritePath;
 import io.peerlink.server.raft.LinearizableReads;
 import io.peerlink.server.submit.CommandBatcher;
 import io.peerlink.statemachine.Effect;
-import io.peerlink.statemachine.OutboxView;
+import io.peerlink.statemachine.ScheduleView;
+import io.peerlink.statemachine.ErasureView;
+import io.peerlink.statemachine.EndingView;
+
 import io.peerlink.statemachine.Outcome;
 import io.peerlink.statemachine.Rejection;
 import io.peerlink.statemachine.StateView;
@@ -64,7 +67,7 @@ public final class ErasureHandler {
                     "set confirm to " + peer + " if you mean to erase this peer");
         }
         writes.admission().admit(peer, 0, 1);
-        return erase(peer, OutboxMapper.eraseSelf(caller)).thenApply(done -> {
+        return erase(peer, WithdrawMapper.eraseSelf(caller)).thenApply(done -> {
             endCallerSoon(sessions, timer, peer);
             return EraseSelfResponse.getDefaultInstance();
         });
@@ -86,7 +89,7 @@ public final class ErasureHandler {
     public CompletableFuture<Erasure> eraseAsOperator(
             String operator, ErasePeerRequest request, Supplier<List<String>> waitingFor) {
         String peer = Names.require(request.getPeer());
-        Command command = OutboxMapper.eraseAsOperator(operator, peer, request.getPurgeNow());
+        Command command = WithdrawMapper.eraseAsOperator(operator, peer, request.getPurgeNow());
         return erase(CommandBatcher.ROUTER, command)
                 .thenComposeAsync(done -> reads.awaitReadIndex(), work)
                 .thenApplyAsync(proven -> reads.read(view -> progress(view, peer, waitingFor.get())), work);
@@ -108,7 +111,7 @@ public final class ErasureHandler {
 
     public static Erasure progress(StateView view, String name, List<String> waitingFor) {
         String peer = Names.require(name);
-        OutboxView.Erasure erasure = view.outbox()
+        ErasureView.Erasure erasure = view.erasures()
                 .erasure(peer)
                 .orElseThrow(() -> new RouterException(
                         ErrorCode.UNKNOWN_NAME, "no erasure was requested for this name", "check the spelling"));
@@ -117,7 +120,7 @@ public final class ErasureHandler {
                 .setState(ErasureState.valueOf("ERASURE_" + erasure.state()))
                 .setRequestedAtMs(erasure.requestedAtMs())
                 .setDeletedAtMs(erasure.deletedAtMs())
-                .addAllWaitingFor(erasure.state() == OutboxView.ErasureState.DELETED ? waitingFor : List.of())
+                .addAllWaitingFor(erasure.state() == ErasureView.ErasureState.DELETED ? waitingFor : List.of())
                 .build();
     }
 }
