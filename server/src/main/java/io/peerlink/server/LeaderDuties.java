@@ -1,7 +1,7 @@
 package io.peerlink.server;
 
 import io.peerlink.server.edge.session.LeaderGate;
-import io.peerlink.server.raft.RaftListener;
+import io.peerlink.server.raft.RaftObserver;
 import io.peerlink.statemachine.Effect;
 import java.util.List;
 import java.util.OptionalLong;
@@ -18,7 +18,7 @@ import org.slf4j.LoggerFactory;
  * Starts and stops the leader-only components in the order of the leadership changes. It uses a dedicated thread, because Ratis calls the
  * listener while holding its locks.
  */
-public final class LeaderDuties implements RaftListener, AutoCloseable {
+public final class LeaderDuties implements RaftObserver, AutoCloseable {
     private static final Logger LOGGER = LoggerFactory.getLogger(LeaderDuties.class);
 
     /**

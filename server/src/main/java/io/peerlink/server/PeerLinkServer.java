@@ -275,7 +275,7 @@ private record Edge(EdgeContext context, AdapterContext adapters, RelayApi relay
                 new ClusterSessions(sessions, log.links(), log), new Placement(),
                 new Signals(raft, threads.queries(), replication.clock()::millis, Issuer.isolated(config.access().issuers())),
                 new ApiTokens(log), JwtIssuers.of(config.access().issuers(), log, threads.work()), ClientLimits.of(config, raft),
-                new FreeSpace(config.dataDir(), raft::diskFloorBytes), meters.edge(), threads.work(), threads.queries(), threads.timer(), random);
+                new FreeSpace(config.dataDir(), raft::diskReserveBytes), meters.edge(), threads.work(), threads.queries(), threads.timer(), random);
     }
 
     private Edge createEdge(EdgeContext context, Replication replication, ClusterAccess access, RouterMeters meters) throws IOException {
@@ -344,7 +344,7 @@ private record Edge(EdgeContext context, AdapterContext adapters, RelayApi relay
                     config,
                     directory,
                     new ScheduledBackups.Source(
-                            this::epoch, () -> readiness.check().ready(), raft::takeCheckpoint, raft::diskFloorBytes),
+                            this::epoch, () -> readiness.check().ready(), raft::takeCheckpoint, raft::diskReserveBytes),
                     InstantSource.system());
             meters.watch(backups);
             ScheduledThreadPoolExecutor thread =

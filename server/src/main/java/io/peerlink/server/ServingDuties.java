@@ -12,7 +12,7 @@ import io.peerlink.server.edge.session.SessionDrain;
 import io.peerlink.server.edge.signal.SignalExchange;
 import io.peerlink.server.link.LinkThread;
 import io.peerlink.server.link.RouterStatuses;
-import io.peerlink.server.raft.ApplyListener;
+import io.peerlink.server.raft.ApplyObserver;
 import io.peerlink.server.replica.ClusterLog;
 import io.peerlink.statemachine.ApplyResult;
 import io.peerlink.statemachine.Effect;
@@ -29,11 +29,11 @@ import org.slf4j.LoggerFactory;
  * Keeps the client edge in step with the replica and with the other routers, whatever this router's role. It decides whether the router
  * serves, holds sessions through elections, and drains them when the router stops or is stale.
  */
-public final class ServingDuties implements ApplyListener {
+public final class ServingDuties implements ApplyObserver {
     private static final Logger LOGGER = LoggerFactory.getLogger(ServingDuties.class);
 
     /** The Java SDK pings after 500 ms without a frame, and looks for another router after 1 s. */
-    private static final long HOLD_NANOS = TimeUnit.MILLISECONDS.toNanos(400);
+    private static final long KEEP_ALIVE_NANOS = TimeUnit.MILLISECONDS.toNanos(400);
 
     /** In a long election, the routers become stale within about 600 ms of each other. */
     private static final long STALE_SPREAD_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -48,7 +48,7 @@ public final class ServingDuties implements ApplyListener {
     private final SessionDrain drain;
     private final OpenRequests requests;
     private long freshNanos;
-    private long heldNanos;
+    private long keepAliveSentNanos;
     private boolean wasStale;
 
     /** @param clockTrusted returns true if this router's clock may judge the expiry of credentials */
@@ -62,8 +62,8 @@ public final class ServingDuties implements ApplyListener {
         this.signals = new SignalExchange(edge.signals(), log.links(), edge.batcher()::clockMs);
         this.drain = api.drain();
         this.requests = api.requests();
-        this.heldNanos = thread.nanoTime();
-        this.freshNanos = heldNanos;
+        this.keepAliveSentNanos = thread.nanoTime();
+        this.freshNanos = keepAliveSentNanos;
         WaiterExchange.start(edge.config().routerId(), edge.dispatcher().workers(), log.links());
         log.observe(this::refresh);
     }
@@ -120,7 +120,7 @@ public final class ServingDuties implements ApplyListener {
         }
         requests.setCutOff(cutOff);
         drain.step(stale);
-        hold();
+        sendKeepAlive();
     }
 
     /**
@@ -133,15 +133,15 @@ public final class ServingDuties implements ApplyListener {
         return !statuses.reachesOtherLeader() && (othersServe || !statuses.hearsMajority());
     }
 
-    private void hold() {
+    private void sendKeepAlive() {
         long now = thread.nanoTime();
         // An isolated leader may not have stepped down yet, so its role is not enough.
-        if (log.waitingNanos() >= HOLD_NANOS
-                && now - heldNanos >= HOLD_NANOS
+        if (log.waitingNanos() >= KEEP_ALIVE_NANOS
+                && now - keepAliveSentNanos >= KEEP_ALIVE_NANOS
                 && !log.freshness().isStale()
                 && edge.members().get().size() > 1) {
-            heldNanos = now;
-            edge.sessions().hold();
+            keepAliveSentNanos = now;
+            edge.sessions().sendKeepAlive();
         }
     }
 

@@ -11,7 +11,7 @@ import com.google.protobuf.ByteString;
 import io.peerlink.log.v1.ConversationTrim;
 import io.peerlink.log.v1.Trim;
 import io.peerlink.statemachine.StateView.RecipientState;
-import io.peerlink.statemachine.state.ScheduledTask;
+import io.peerlink.statemachine.state.DueTask;
 import io.peerlink.statemachine.store.ColumnFamily;
 import io.peerlink.statemachine.store.StoreOperations;
 import java.util.List;
@@ -171,7 +171,7 @@ final class TrimPlanTest {
         assertThat(scenario.rows())
                 .containsEntry(ColumnFamily.MESSAGES, 0)
                 .containsEntry(ColumnFamily.DELIVERED_MARKS, 2);
-        assertThat(scenario.<Boolean>stored(rows -> ScheduledTask.exists(rows, ScheduledTask.Type.RETENTION)))
+        assertThat(scenario.<Boolean>stored(rows -> DueTask.exists(rows, DueTask.Type.RETENTION)))
                 .isFalse();
     }
 

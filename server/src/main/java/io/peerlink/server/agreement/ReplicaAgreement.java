@@ -6,7 +6,7 @@ import io.peerlink.log.v1.CompareState;
 import io.peerlink.server.raft.RouterStatus;
 import io.peerlink.server.raft.RouterStatus.Member;
 import io.peerlink.server.submit.CommandBatcher;
-import io.peerlink.server.submit.OutcomeListener;
+import io.peerlink.server.submit.OutcomeCallback;
 import io.peerlink.statemachine.Effect.StateCompared;
 import io.peerlink.statemachine.Outcome;
 import java.util.ArrayList;
@@ -105,7 +105,7 @@ public final class ReplicaAgreement implements AutoCloseable {
                 .build();
     }
 
-    private final class ComparisonListener implements OutcomeListener {
+    private final class ComparisonListener implements OutcomeCallback {
         @Override
         public void onOutcome(Outcome outcome) {
             inFlight.set(false);

@@ -39,7 +39,7 @@ import org.slf4j.LoggerFactory;
  * Decides whether a router without data founds a cluster or joins a running one ({@code join-when-empty}).
  *
  * <p>It founds a cluster only after every other router has answered and none has met its id. An unreachable router could be the last
- * one that holds the data. Routers that are deciding at the same time answer each other with an identity that has no incarnation.
+ * one that holds the data. Routers that are deciding at the same time answer each other with an identity that has no directory id.
  */
 public final class EmptyStart {
     private static final Logger LOGGER = LoggerFactory.getLogger(EmptyStart.class);

@@ -31,7 +31,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Detects a router that has lost its data but kept its id, or that holds a history which the cluster has left.
  *
- * <p>Each router remembers the incarnations of the others and rejects one that returns with an empty disk. Such a
+ * <p>Each router remembers the directory ids of the others and rejects one that returns with an empty disk. Such a
  * router has forgotten its votes and acknowledgements, so it must not count towards a majority again. The check runs
  * before startup if the disk is empty. It repeats afterwards until every other router has been verified, because all
  * routers may start at the same time.
@@ -228,7 +228,7 @@ public final class RouterIdentityVerifier {
     }
 
     /**
-     * Returns true if the router at this address is verified. A replacement router may have taken over the address. Its incarnation must be
+     * Returns true if the router at this address is verified. A replacement router may have taken over the address. Its directory id must be
      * recorded too, or a later loss of its disk would go undetected.
      */
     boolean isVerified(String address, RouterStatus now) {
@@ -236,7 +236,7 @@ public final class RouterIdentityVerifier {
                 && !notMemberAt.contains(address)
                 && now.members().stream()
                         .filter(member -> member.clientAddress().equals(address))
-                        .allMatch(member -> data.incarnationOf(member.raftId()).isPresent());
+                        .allMatch(member -> data.directoryIdOf(member.raftId()).isPresent());
     }
 
     /**
@@ -277,9 +277,9 @@ public final class RouterIdentityVerifier {
             return votes.refused(address, refusal.get(), others, leader || !(knowsMajority() || predatesRestore));
         }
         votes.withdraw(address);
-        if (!data.recordIncarnation(raftId(other), other.getIncarnation())) {
+        if (!data.recordDirectoryId(raftId(other), other.getIncarnation())) {
             logOnce(address, other.getRouterId() + " restarted without its data and must not participate");
-        } else if (response.getKnownIncarnation().equals(data.owner().incarnation())) {
+        } else if (response.getKnownIncarnation().equals(data.owner().directoryId())) {
             verified.add(address);
         }
         return Optional.empty();
@@ -294,7 +294,7 @@ public final class RouterIdentityVerifier {
         if (epoch.isEmpty()
                 || !response.hasEpoch()
                 || response.getEpoch() == epoch.getAsLong()
-                || data.incarnationOf(raftId(other)).equals(Optional.of(other.getIncarnation()))) {
+                || data.directoryIdOf(raftId(other)).equals(Optional.of(other.getIncarnation()))) {
             return Optional.empty();
         }
         return Optional.of(new StartRefusedException(
@@ -384,7 +384,7 @@ public final class RouterIdentityVerifier {
     private static Optional<StartRefusedException> refusal(Owner owner, IntroduceResponse response) {
         RouterIdentity other = response.getSelf();
         String known = response.getKnownIncarnation();
-        if (!known.isEmpty() && !known.equals(owner.incarnation())) {
+        if (!known.isEmpty() && !known.equals(owner.directoryId())) {
             return Optional.of(new StartRefusedException(
                     "the cluster knows router " + owner.routerId()
                             + " with a different data directory; without its original data it must not vote",
@@ -412,7 +412,7 @@ public final class RouterIdentityVerifier {
         return RouterIdentity.newBuilder()
                 .setClusterId(owner.clusterId())
                 .setRouterId(owner.routerId())
-                .setIncarnation(owner.incarnation())
+                .setIncarnation(owner.directoryId())
                 .setOrigin(owner.origin())
                 .setRaftId(owner.raftId())
                 .setListener(address.listener())

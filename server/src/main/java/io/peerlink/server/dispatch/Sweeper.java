@@ -5,7 +5,7 @@ import io.peerlink.log.v1.Trim;
 import io.peerlink.server.raft.LinearizableReads;
 import io.peerlink.server.raft.LogUnavailableException;
 import io.peerlink.server.submit.CommandBatcher;
-import io.peerlink.server.submit.OutcomeListener;
+import io.peerlink.server.submit.OutcomeCallback;
 import io.peerlink.statemachine.MessageRetention;
 import io.peerlink.statemachine.Outcome;
 import io.peerlink.statemachine.TrimView;
@@ -115,7 +115,7 @@ public final class Sweeper implements AutoCloseable {
 
         private void propose(Sweep sweep, TrimView.Plan plan, Trim trim) {
             batcher.submit(
-                    CommandBatcher.ROUTER, Command.newBuilder().setTrim(trim).build(), new OutcomeListener() {
+                    CommandBatcher.ROUTER, Command.newBuilder().setTrim(trim).build(), new OutcomeCallback() {
                         @Override
                         public void onOutcome(Outcome outcome) {
                             if (outcome instanceof Outcome.Trimmed trimmed && trimmed.applied()) {

@@ -4,7 +4,7 @@ import io.peerlink.log.v1.Command;
 import io.peerlink.log.v1.Tick;
 import io.peerlink.server.config.ServerConfig;
 import io.peerlink.server.submit.CommandBatcher;
-import io.peerlink.server.submit.OutcomeListener;
+import io.peerlink.server.submit.OutcomeCallback;
 import io.peerlink.statemachine.Outcome;
 import java.util.Optional;
 import java.util.concurrent.Executors;
@@ -89,7 +89,7 @@ public final class Ticker implements AutoCloseable {
         }
     }
 
-    private final class TickOutcome implements OutcomeListener {
+    private final class TickOutcome implements OutcomeCallback {
         @Override
         public void onOutcome(Outcome outcome) {
             inFlight.set(false);

@@ -3,7 +3,7 @@ package io.peerlink.server.format;
 import io.peerlink.log.v1.Command;
 import io.peerlink.log.v1.RaiseFormat;
 import io.peerlink.server.submit.CommandBatcher;
-import io.peerlink.server.submit.OutcomeListener;
+import io.peerlink.server.submit.OutcomeCallback;
 import io.peerlink.statemachine.Formats;
 import io.peerlink.statemachine.Outcome;
 import java.util.List;
@@ -91,7 +91,7 @@ public final class FormatRaiser {
         }
     }
 
-    private final class RaiseOutcome implements OutcomeListener {
+    private final class RaiseOutcome implements OutcomeCallback {
         @Override
         public void onOutcome(Outcome outcome) {
             LOGGER.info("raised the cluster format to {}", Formats.NEWEST);

@@ -15,8 +15,8 @@ import java.util.stream.Stream;
 
 /**
  * The identity stored in a router's data directory. {@code router.properties} is created with the directory. It holds the cluster id, the
- * router id and a random incarnation, which a recreated directory cannot reproduce. {@code known-routers.properties} records the
- * incarnations of the other routers. Thread-safe.
+ * router id and a random directory id, which a recreated directory cannot reproduce. {@code known-routers.properties} records the
+ * directory ids of the other routers. Thread-safe.
  */
 public final class DataDirectory {
     /** The advice for a router whose state has diverged. */
@@ -48,14 +48,14 @@ public final class DataDirectory {
     /**
      * The identity of a data directory.
      *
-     * @param incarnation a random id, generated when the directory is created
+     * @param directoryId a random id, generated when the directory is created
      * @param origin how the directory was initialized: {@code new}, {@code joined}, or the name of the restored backup
      * @param raftId see {@link RaftIds}
      */
-    public record Owner(String clusterId, String routerId, String incarnation, String origin, String raftId) {
+    public record Owner(String clusterId, String routerId, String directoryId, String origin, String raftId) {
         /** Creates an identity whose Raft id is its router id. */
-        public Owner(String clusterId, String routerId, String incarnation, String origin) {
-            this(clusterId, routerId, incarnation, origin, routerId);
+        public Owner(String clusterId, String routerId, String directoryId, String origin) {
+            this(clusterId, routerId, directoryId, origin, routerId);
         }
 
         /** Returns true if the router first started with {@code --join}, to be added by an existing cluster's leader. */
@@ -222,11 +222,11 @@ public final class DataDirectory {
 
     /** Returns this unclaimed directory with the identity of a router that joins under a Raft id of its own. */
     public DataDirectory asSuccessor() {
-        String raftId = RaftIds.generate(owner.routerId(), owner.incarnation());
+        String raftId = RaftIds.generate(owner.routerId(), owner.directoryId());
         return new DataDirectory(
                 own,
                 others,
-                new Owner(owner.clusterId(), owner.routerId(), owner.incarnation(), ORIGIN_JOINED, raftId),
+                new Owner(owner.clusterId(), owner.routerId(), owner.directoryId(), ORIGIN_JOINED, raftId),
                 fresh);
     }
 
@@ -263,15 +263,15 @@ public final class DataDirectory {
                 "router-id",
                 owner.routerId(),
                 "incarnation",
-                owner.incarnation(),
+                owner.directoryId(),
                 "origin",
                 owner.origin(),
                 "raft-id",
                 owner.raftId()));
     }
 
-    /** Returns the first incarnation that was recorded for another router. */
-    public synchronized Optional<String> incarnationOf(String raftId) {
+    /** Returns the first directory id that was recorded for another router. */
+    public synchronized Optional<String> directoryIdOf(String raftId) {
         return Optional.ofNullable(known.get(raftId));
     }
 
@@ -281,15 +281,15 @@ public final class DataDirectory {
     }
 
     /**
-     * Records another router's incarnation permanently, because a Raft id must not be reused after its disk is lost.
+     * Records another router's directory id permanently, because a Raft id must not be reused after its disk is lost.
      *
-     * @return true if the router is new or its incarnation matches the recorded one
+     * @return true if the router is new or its directory id matches the recorded one
      */
-    public synchronized boolean recordIncarnation(String raftId, String incarnation) {
-        String before = known.putIfAbsent(raftId, incarnation);
+    public synchronized boolean recordDirectoryId(String raftId, String directoryId) {
+        String before = known.putIfAbsent(raftId, directoryId);
         if (before == null) {
             others.write(known);
         }
-        return before == null || before.equals(incarnation);
+        return before == null || before.equals(directoryId);
     }
 }

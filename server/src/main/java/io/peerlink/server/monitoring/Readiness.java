@@ -126,7 +126,7 @@ public final class Readiness {
                 now.lag() + " committed entries are not applied yet (limit " + LAG_MAX + ")");
     }
 
-    /** Returns true if free space is below the floor, so that this router refuses new messages. */
+    /** Returns true if free space is below the reserve, so that this router refuses new messages. */
     public boolean isDiskLow() {
         return freeSpace.isLow();
     }

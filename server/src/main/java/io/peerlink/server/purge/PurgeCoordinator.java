@@ -9,7 +9,7 @@ import io.peerlink.server.raft.LogUnavailableException;
 import io.peerlink.server.raft.RouterStatus;
 import io.peerlink.server.raft.RouterStatus.Member;
 import io.peerlink.server.submit.CommandBatcher;
-import io.peerlink.server.submit.OutcomeListener;
+import io.peerlink.server.submit.OutcomeCallback;
 import io.peerlink.statemachine.Outcome;
 import java.util.List;
 import java.util.Map;
@@ -137,7 +137,7 @@ public final class PurgeCoordinator {
 
     private CompletableFuture<Void> submit(Command command) {
         CompletableFuture<Void> applied = new CompletableFuture<>();
-        batcher.submit(CommandBatcher.ROUTER, command, new OutcomeListener() {
+        batcher.submit(CommandBatcher.ROUTER, command, new OutcomeCallback() {
             @Override
             public void onOutcome(Outcome outcome) {
                 applied.complete(null);

@@ -12,7 +12,7 @@ import io.peerlink.server.link.LinkHandler;
 import io.peerlink.server.link.LinkThread;
 import io.peerlink.server.link.RouterLinks;
 import io.peerlink.server.link.RouterStatuses;
-import io.peerlink.server.raft.ApplyListener;
+import io.peerlink.server.raft.ApplyObserver;
 import io.peerlink.server.raft.CommandLog;
 import io.peerlink.server.raft.CommandLog.AppendResult;
 import io.peerlink.server.raft.LinearizableReads;
@@ -36,7 +36,7 @@ import java.util.random.RandomGenerator;
  * The log and the linearizable reads of this router's clients, whichever router leads. It routes proposals and read barriers to the leader,
  * and serves those of other routers while it leads. Until all routers serve, it uses the local Raft node alone. Thread-safe.
  */
-public final class ClusterLog implements CommandLog, LinearizableReads, LinkHandler, ApplyListener, AutoCloseable {
+public final class ClusterLog implements CommandLog, LinearizableReads, LinkHandler, ApplyObserver, AutoCloseable {
     private static final long RESEND_NANOS = TimeUnit.MILLISECONDS.toNanos(400);
     private static final long DOUBT_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
     private static final long RECENT_USE_NANOS = TimeUnit.SECONDS.toNanos(10);

@@ -43,7 +43,7 @@ import org.slf4j.LoggerFactory;
  * {@link #submit} calls, and sources are served round-robin ({@link FairQueue}).
  *
  * <p>Any thread may call {@link #submit} and {@link #whenRoom}, which never block. The submit thread builds the batches. The replies thread
- * passes outcomes to each listener's executor, in log order. {@code waiting-bytes} bounds the memory, provided that callers read more input
+ * passes outcomes to each callback's executor, in log order. {@code waiting-bytes} bounds the memory, provided that callers read more input
  * only through {@link #whenRoom}.
  */
 public final class CommandBatcher implements AutoCloseable {
@@ -83,8 +83,8 @@ public final class CommandBatcher implements AutoCloseable {
     /** Set before the submit thread starts. */
     private Halt halt = (fault, reason, cause) -> {};
 
-    /** A command with its listener. */
-    public record Submission(Command command, OutcomeListener listener) {}
+    /** A command with its callback. */
+    public record Submission(Command command, OutcomeCallback callback) {}
 
     /**
      * A snapshot of the batcher's load.
@@ -125,15 +125,15 @@ public final class CommandBatcher implements AutoCloseable {
      *
      * @param source a peer's name, or {@link #ROUTER}
      */
-    public void submit(String source, Command command, OutcomeListener listener) {
-        submit(source, List.of(new Submission(command, listener)));
+    public void submit(String source, Command command, OutcomeCallback callback) {
+        submit(source, List.of(new Submission(command, callback)));
     }
 
     /** Queues a few commands for the same entry, so that they enter the log atomically and in order. Refuses all of them if the cluster format lacks one. */
     public void submit(String source, List<Submission> together) {
         for (Submission submission : together) {
             if (!log.accepts(submission.command())) {
-                together.forEach(each -> refuse(each.listener()));
+                together.forEach(each -> refuse(each.callback()));
                 return;
             }
         }
@@ -153,7 +153,7 @@ public final class CommandBatcher implements AutoCloseable {
         } finally {
             lock.unlock();
         }
-        together.forEach(each -> each.listener().onUnknown("the router is shutting down", Optional.empty()));
+        together.forEach(each -> each.callback().onUnknown("the router is shutting down", Optional.empty()));
     }
 
     /**
@@ -211,8 +211,8 @@ public final class CommandBatcher implements AutoCloseable {
         }
     }
 
-    private static void refuse(OutcomeListener listener) {
-        listener.executor().execute(() -> listener.onOutcome(new Outcome.Refused(Rejection.UPGRADE_PENDING)));
+    private static void refuse(OutcomeCallback callback) {
+        callback.executor().execute(() -> callback.onOutcome(new Outcome.Refused(Rejection.UPGRADE_PENDING)));
     }
 
     private void run() {
@@ -381,12 +381,12 @@ public final class CommandBatcher implements AutoCloseable {
         Map<Executor, List<Integer>> indexesByExecutor = new LinkedHashMap<>();
         for (int i = 0; i < pending.size(); i++) {
             indexesByExecutor
-                    .computeIfAbsent(pending.get(i).submission().listener().executor(), any -> new ArrayList<>())
+                    .computeIfAbsent(pending.get(i).submission().callback().executor(), any -> new ArrayList<>())
                     .add(i);
         }
         indexesByExecutor.forEach((executor, indexes) -> {
             try {
-                executor.execute(() -> notifyListener(pending, result, indexes));
+                executor.execute(() -> notifyCallback(pending, result, indexes));
             } catch (RejectedExecutionException e) {
                 LOGGER.debug("a connection closed with {} outcomes pending", indexes.size());
             }
@@ -394,22 +394,22 @@ public final class CommandBatcher implements AutoCloseable {
         resumeReaders(pending);
     }
 
-    private static void notifyListener(List<Pending> pending, AppendResult result, List<Integer> indexesByExecutor) {
+    private static void notifyCallback(List<Pending> pending, AppendResult result, List<Integer> indexesByExecutor) {
         for (int index : indexesByExecutor) {
             try {
-                notifyListener(pending.get(index).submission().listener(), result, index);
+                notifyCallback(pending.get(index).submission().callback(), result, index);
             } catch (RuntimeException e) {
-                LOGGER.error("failed to deliver an outcome to its listener", e);
+                LOGGER.error("failed to deliver an outcome to its callback", e);
             }
         }
     }
 
-    private static void notifyListener(OutcomeListener listener, AppendResult result, int index) {
+    private static void notifyCallback(OutcomeCallback callback, AppendResult result, int index) {
         if (result instanceof AppendResult.Applied applied) {
             Outcome outcome = applied.outcomes().get(index);
-            listener.onOutcome(outcome);
+            callback.onOutcome(outcome);
         } else if (result instanceof AppendResult.Unknown unknown) {
-            listener.onUnknown(unknown.reason(), unknown.leaderAddress());
+            callback.onUnknown(unknown.reason(), unknown.leaderAddress());
         }
     }
 

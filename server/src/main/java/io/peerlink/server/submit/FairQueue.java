@@ -14,7 +14,7 @@ import java.util.Objects;
  * Varghese, SIGCOMM 1995) with a quantum of {@value #QUANTUM_BYTES} bytes. A flooding source therefore delays only its own commands.
  *
  * <p>The entries in flight form a second queue, which is strictly FIFO. While several sources send requests, a lane with {@value
- * #SHARE_BYTES} bytes in flight is therefore held until some of them are applied. A sole source may fill the pipeline.
+ * #SHARE_BYTES} bytes in flight is therefore throttled until some of them are applied. A sole source may fill the pipeline.
  *
  * <p>A source's unsettled bytes must stay below the free part of the total limit. This is the dynamic threshold of shared-memory switches
  * (Choudhury and Hahne, 1998). One flooding source gets half of the limit, and n such sources get one share each and leave one share for
@@ -32,7 +32,7 @@ final class FairQueue {
     private final InstantSource clock;
     /** The lanes with unsettled or in-flight commands. */
     private final Map<String, Lane> lanes = new HashMap<>();
-    /** The lanes that have queued commands and are not held, in round-robin order. */
+    /** The lanes that have queued commands and are not throttled, in round-robin order. */
     private final ArrayDeque<Lane> turns = new ArrayDeque<>();
 
     /** The number of commands in those lanes. */
@@ -58,7 +58,7 @@ final class FairQueue {
 
         private long inFlightBytes;
         private long unsettledBytes;
-        private boolean held;
+        private boolean throttled;
     }
 
     /** @param bytesMax the limit on the unsettled bytes of all sources */
@@ -81,8 +81,8 @@ final class FairQueue {
             senders++;
         }
         if (lane.waiting.isEmpty()) {
-            lane.held = shouldHold(lane, isShared());
-            if (!lane.held) {
+            lane.throttled = shouldThrottle(lane, isShared());
+            if (!lane.throttled) {
                 turns.add(lane);
             }
         }
@@ -90,7 +90,7 @@ final class FairQueue {
         lane.waitingBytes += pending.bytes();
         lane.unsettledBytes += pending.bytes();
         unsettledBytes += pending.bytes();
-        if (!lane.held) {
+        if (!lane.throttled) {
             waiting++;
             waitingBytes += pending.bytes();
         }
@@ -124,7 +124,7 @@ final class FairQueue {
             while (!lane.waiting.isEmpty()
                     && (joined
                             || (lane.allowance > 0
-                                    && !shouldHold(lane, shared)
+                                    && !shouldThrottle(lane, shared)
                                     && bytes < entryBytes
                                     && entry.size() < entryCommands))) {
                 Pending next = lane.waiting.remove();
@@ -139,7 +139,7 @@ final class FairQueue {
                 joined = next.withNext();
             }
             if (!lane.waiting.isEmpty()) {
-                holdOrQueue(lane, shared);
+                throttleOrQueue(lane, shared);
             }
         }
         waiting -= entry.size();
@@ -155,13 +155,13 @@ final class FairQueue {
         return pending.submission().command().hasSessionRequests();
     }
 
-    private static boolean shouldHold(Lane lane, boolean shared) {
+    private static boolean shouldThrottle(Lane lane, boolean shared) {
         return shared && lane.inFlightBytes >= SHARE_BYTES;
     }
 
-    private void holdOrQueue(Lane lane, boolean shared) {
-        if (shouldHold(lane, shared)) {
-            lane.held = true;
+    private void throttleOrQueue(Lane lane, boolean shared) {
+        if (shouldThrottle(lane, shared)) {
+            lane.throttled = true;
             waiting -= lane.waiting.size();
             waitingBytes -= lane.waitingBytes;
         } else {
@@ -174,8 +174,8 @@ final class FairQueue {
         for (Pending each : entry) {
             Lane lane = lane(each);
             lane.inFlightBytes -= each.bytes();
-            if (lane.held && lane.inFlightBytes < SHARE_BYTES) {
-                lane.held = false;
+            if (lane.throttled && lane.inFlightBytes < SHARE_BYTES) {
+                lane.throttled = false;
                 waiting += lane.waiting.size();
                 waitingBytes += lane.waitingBytes;
                 turns.add(lane);
@@ -204,7 +204,7 @@ final class FairQueue {
         return Objects.requireNonNull(lanes.get(pending.source()));
     }
 
-    /** Removes all queued commands, including those of held lanes. */
+    /** Removes all queued commands, including those of throttled lanes. */
     List<Pending> takeAll() {
         List<Pending> all = new ArrayList<>();
         for (Lane lane : lanes.values()) {
@@ -212,7 +212,7 @@ final class FairQueue {
             lane.waiting.clear();
             lane.requests = 0;
             lane.waitingBytes = 0;
-            lane.held = false;
+            lane.throttled = false;
         }
         turns.clear();
         waiting = 0;

@@ -123,7 +123,7 @@ final class RouterIdentityVerifierTest {
     void withdrawnRejectionDoesNotCount() {
         verifyBothOthers();
         assertThat(onResponse("n2", "acme", "another")).isEmpty();
-        assertThat(onResponse("n2", "acme", data.owner().incarnation())).isEmpty();
+        assertThat(onResponse("n2", "acme", data.owner().directoryId())).isEmpty();
         assertThat(onResponse("n3", "acme", "another")).isEmpty();
     }
 
@@ -152,7 +152,7 @@ final class RouterIdentityVerifierTest {
     /** This happens when a machine with data from an earlier cluster is switched on. */
     @Test
     void singleRejectionDoesNotStopRouterThatKnowsAMajority() {
-        assertThat(onResponse("n2", "acme", data.owner().incarnation())).isEmpty();
+        assertThat(onResponse("n2", "acme", data.owner().directoryId())).isEmpty();
         assertThat(onResponse("n3", "acme", "another")).isEmpty();
     }
 
@@ -162,7 +162,7 @@ final class RouterIdentityVerifierTest {
         assertThat(identityVerifier.isVerified("127.0.0.1:2", status("", "n2"))).isTrue();
         assertThat(identityVerifier.isVerified("127.0.0.1:2", status("", "n4"))).isFalse();
 
-        IntroduceResponse successor = response("n4", "acme", data.owner().incarnation());
+        IntroduceResponse successor = response("n4", "acme", data.owner().directoryId());
         assertThat(identityVerifier.onResponse("127.0.0.1:2", successor, status("", "n4"), EPOCH, OTHERS))
                 .isEmpty();
 
@@ -179,8 +179,8 @@ final class RouterIdentityVerifierTest {
     }
 
     private void verifyBothOthers() {
-        assertThat(onResponse("n2", "acme", data.owner().incarnation())).isEmpty();
-        assertThat(onResponse("n3", "acme", data.owner().incarnation())).isEmpty();
+        assertThat(onResponse("n2", "acme", data.owner().directoryId())).isEmpty();
+        assertThat(onResponse("n3", "acme", data.owner().directoryId())).isEmpty();
     }
 
     private Optional<?> onResponse(String id, String cluster, String known) {

@@ -100,11 +100,11 @@ class DataDirectoryTest {
 
     @Test
     void remembersTheIncarnationsOfOthers() {
-        assertThat(open().recordIncarnation("n2", "first")).isTrue();
+        assertThat(open().recordDirectoryId("n2", "first")).isTrue();
         DataDirectory later = open();
-        assertThat(later.incarnationOf("n2")).contains("first");
-        assertThat(later.recordIncarnation("n2", "first")).isTrue();
-        assertThat(later.recordIncarnation("n2", "second")).isFalse();
-        assertThat(open().incarnationOf("n2")).contains("first");
+        assertThat(later.directoryIdOf("n2")).contains("first");
+        assertThat(later.recordDirectoryId("n2", "first")).isTrue();
+        assertThat(later.recordDirectoryId("n2", "second")).isFalse();
+        assertThat(open().directoryIdOf("n2")).contains("first");
     }
 }

@@ -398,7 +398,7 @@ final class CommandBatcherTest {
         }
     }
 
-    private final class Recorder implements OutcomeListener {
+    private final class Recorder implements OutcomeCallback {
         private final int number;
         private final Executor target;
 

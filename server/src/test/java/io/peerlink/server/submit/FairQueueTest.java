@@ -212,7 +212,7 @@ final class FairQueueTest {
                 .toList();
     }
 
-    private static final class IgnoredOutcome implements OutcomeListener {
+    private static final class IgnoredOutcome implements OutcomeCallback {
         @Override
         public void onOutcome(Outcome outcome) {}
 

@@ -11,7 +11,7 @@ import io.peerlink.statemachine.Rejection;
 import io.peerlink.statemachine.state.EntryState;
 import io.peerlink.statemachine.state.FinalStates;
 import io.peerlink.statemachine.state.OutcomeSpans;
-import io.peerlink.statemachine.state.ScheduledTask;
+import io.peerlink.statemachine.state.DueTask;
 import io.peerlink.statemachine.state.Schedules;
 import io.peerlink.statemachine.state.Tables;
 import io.peerlink.statemachine.store.KeyCodec;
@@ -32,8 +32,8 @@ final class IdempotencyKeys {
 
     static RequestResult sendOnce(
             EntryState state, String sender, Idempotency idempotency, Supplier<RequestResult> send) {
-        ScheduledTask expiry = new ScheduledTask(
-                ScheduledTask.Type.IDEMPOTENCY_KEY,
+        DueTask expiry = new DueTask(
+                DueTask.Type.IDEMPOTENCY_KEY,
                 state.clockMs(),
                 sender,
                 idempotency.getKeyHigh(),
@@ -93,11 +93,11 @@ final class IdempotencyKeys {
     }
 
     /** Deletes the idempotency key that the task names. */
-    static void expire(Transaction transaction, ScheduledTask expiry) {
+    static void expire(Transaction transaction, DueTask expiry) {
         transaction.delete(Tables.IDEMPOTENCY_KEYS, key(expiry));
     }
 
-    private static byte[] key(ScheduledTask expiry) {
+    private static byte[] key(DueTask expiry) {
         return KeyCodec.append(KeyCodec.numbered(expiry.name(), expiry.peer(), expiry.number()), expiry.upTo());
     }
 }

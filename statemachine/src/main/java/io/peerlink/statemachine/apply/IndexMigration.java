@@ -7,7 +7,7 @@ import io.peerlink.statemachine.apply.shared.RowBudget;
 import io.peerlink.statemachine.state.EntryState;
 import io.peerlink.statemachine.state.FormerMembers;
 import io.peerlink.statemachine.state.Interval;
-import io.peerlink.statemachine.state.ScheduledTask;
+import io.peerlink.statemachine.state.DueTask;
 import io.peerlink.statemachine.state.Tables;
 import io.peerlink.statemachine.store.KeyCodec;
 import io.peerlink.statemachine.store.Row;
@@ -37,7 +37,7 @@ final class IndexMigration {
         step(SCHEDULES, KeyCodec.prefix(""));
     }
 
-    void resume(ScheduledTask due, RowBudget tick) {
+    void resume(DueTask due, RowBudget tick) {
         step((int) due.number(), HexFormat.of().parseHex(due.peer()));
         tick.charge(ROWS_PER_STEP);
     }
@@ -53,8 +53,8 @@ final class IndexMigration {
         }
         if (from != null) {
             state.taskQueue()
-                    .put(new ScheduledTask(
-                            ScheduledTask.Type.INDEXING,
+                    .put(new DueTask(
+                            DueTask.Type.INDEXING,
                             state.clockMs(),
                             "indexes",
                             phase,

@@ -15,7 +15,7 @@ import io.peerlink.statemachine.apply.group.ChangeGroupApplier;
 import io.peerlink.statemachine.apply.group.JoinGroupApplier;
 import io.peerlink.statemachine.apply.shared.ScheduleEndings;
 import io.peerlink.statemachine.state.EntryState;
-import io.peerlink.statemachine.state.Hold;
+import io.peerlink.statemachine.state.RestoreHold;
 import io.peerlink.statemachine.state.Schedules;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -50,7 +50,7 @@ final class OperatorApplier {
                 yield refusal == null ? new Outcome.Done() : new Outcome.Refused(refusal);
             }
             case HOLD -> {
-                Hold.set(state, command.getHold());
+                RestoreHold.set(state, command.getHold());
                 yield new Outcome.Done();
             }
             case SUSPEND ->

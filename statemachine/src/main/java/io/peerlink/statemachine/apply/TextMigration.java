@@ -6,7 +6,7 @@ import io.peerlink.state.v1.NameKind;
 import io.peerlink.statemachine.apply.shared.RowBudget;
 import io.peerlink.statemachine.state.EntryState;
 import io.peerlink.statemachine.state.Reactions;
-import io.peerlink.statemachine.state.ScheduledTask;
+import io.peerlink.statemachine.state.DueTask;
 import io.peerlink.statemachine.state.Tables;
 import io.peerlink.statemachine.store.KeyCodec;
 import io.peerlink.statemachine.store.Row;
@@ -37,7 +37,7 @@ final class TextMigration {
         step(GROUPS, KeyCodec.prefix(""));
     }
 
-    void resume(ScheduledTask due, RowBudget tick) {
+    void resume(DueTask due, RowBudget tick) {
         step((int) due.number(), HexFormat.of().parseHex(due.peer()));
         tick.charge(ROWS_PER_STEP);
     }
@@ -49,8 +49,8 @@ final class TextMigration {
         }
         if (from != null) {
             state.taskQueue()
-                    .put(new ScheduledTask(
-                            ScheduledTask.Type.TEXT_MIGRATION,
+                    .put(new DueTask(
+                            DueTask.Type.TEXT_MIGRATION,
                             state.clockMs(),
                             "text",
                             phase,

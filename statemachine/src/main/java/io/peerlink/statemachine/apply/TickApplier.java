@@ -1,27 +1,27 @@
 package io.peerlink.statemachine.apply;
 
-import static io.peerlink.statemachine.state.ScheduledTask.Type.CHANGE_CLEANUP;
-import static io.peerlink.statemachine.state.ScheduledTask.Type.CONFIRMED_INBOX;
-import static io.peerlink.statemachine.state.ScheduledTask.Type.ENDED_SCHEDULE;
-import static io.peerlink.statemachine.state.ScheduledTask.Type.ERASURE;
-import static io.peerlink.statemachine.state.ScheduledTask.Type.EXPIRY;
-import static io.peerlink.statemachine.state.ScheduledTask.Type.FINAL_STATES;
-import static io.peerlink.statemachine.state.ScheduledTask.Type.IDEMPOTENCY_KEY;
-import static io.peerlink.statemachine.state.ScheduledTask.Type.INCARNATION;
-import static io.peerlink.statemachine.state.ScheduledTask.Type.INDEXING;
-import static io.peerlink.statemachine.state.ScheduledTask.Type.JOBS;
-import static io.peerlink.statemachine.state.ScheduledTask.Type.LEASE;
-import static io.peerlink.statemachine.state.ScheduledTask.Type.LEAVING;
-import static io.peerlink.statemachine.state.ScheduledTask.Type.LISTING;
-import static io.peerlink.statemachine.state.ScheduledTask.Type.PURGE;
-import static io.peerlink.statemachine.state.ScheduledTask.Type.READING;
-import static io.peerlink.statemachine.state.ScheduledTask.Type.RECEIPTS;
-import static io.peerlink.statemachine.state.ScheduledTask.Type.REPLY;
-import static io.peerlink.statemachine.state.ScheduledTask.Type.RETENTION;
-import static io.peerlink.statemachine.state.ScheduledTask.Type.REVOCATION;
-import static io.peerlink.statemachine.state.ScheduledTask.Type.SCHEDULE;
-import static io.peerlink.statemachine.state.ScheduledTask.Type.TEXT_MIGRATION;
-import static io.peerlink.statemachine.state.ScheduledTask.Type.URGENT_PURGE;
+import static io.peerlink.statemachine.state.DueTask.Type.CHANGE_CLEANUP;
+import static io.peerlink.statemachine.state.DueTask.Type.CONFIRMED_INBOX;
+import static io.peerlink.statemachine.state.DueTask.Type.ENDED_SCHEDULE;
+import static io.peerlink.statemachine.state.DueTask.Type.ERASURE;
+import static io.peerlink.statemachine.state.DueTask.Type.EXPIRY;
+import static io.peerlink.statemachine.state.DueTask.Type.FINAL_STATES;
+import static io.peerlink.statemachine.state.DueTask.Type.IDEMPOTENCY_KEY;
+import static io.peerlink.statemachine.state.DueTask.Type.INCARNATION;
+import static io.peerlink.statemachine.state.DueTask.Type.INDEXING;
+import static io.peerlink.statemachine.state.DueTask.Type.JOBS;
+import static io.peerlink.statemachine.state.DueTask.Type.LEASE;
+import static io.peerlink.statemachine.state.DueTask.Type.LEAVING;
+import static io.peerlink.statemachine.state.DueTask.Type.LISTING;
+import static io.peerlink.statemachine.state.DueTask.Type.PURGE;
+import static io.peerlink.statemachine.state.DueTask.Type.READING;
+import static io.peerlink.statemachine.state.DueTask.Type.RECEIPTS;
+import static io.peerlink.statemachine.state.DueTask.Type.REPLY;
+import static io.peerlink.statemachine.state.DueTask.Type.RETENTION;
+import static io.peerlink.statemachine.state.DueTask.Type.REVOCATION;
+import static io.peerlink.statemachine.state.DueTask.Type.SCHEDULE;
+import static io.peerlink.statemachine.state.DueTask.Type.TEXT_MIGRATION;
+import static io.peerlink.statemachine.state.DueTask.Type.URGENT_PURGE;
 import static io.peerlink.statemachine.Formats.APPLICATIONS;
 import static io.peerlink.statemachine.Formats.QUEUES_AND_CHAT;
 import static io.peerlink.statemachine.Formats.SESSION_DELIVERY;
@@ -48,9 +48,9 @@ import io.peerlink.statemachine.apply.shared.RowBudget;
 import io.peerlink.statemachine.apply.withdraw.ErasureApplier;
 import io.peerlink.statemachine.state.EntryState;
 import io.peerlink.statemachine.state.FinalStates;
-import io.peerlink.statemachine.state.Hold;
+import io.peerlink.statemachine.state.RestoreHold;
 import io.peerlink.statemachine.state.Purges;
-import io.peerlink.statemachine.state.ScheduledTask;
+import io.peerlink.statemachine.state.DueTask;
 import io.peerlink.statemachine.state.SessionLedger;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -72,7 +72,7 @@ final class TickApplier {
      * @param dueUpToMs the step runs the tasks up to this time
      * @param mayRun takes a row from the budget, or ends the step
      */
-    private record Step(ScheduledTask.Type type, boolean enabled, long dueUpToMs, Predicate<ScheduledTask> mayRun, Consumer<ScheduledTask> work) {}
+    private record Step(DueTask.Type type, boolean enabled, long dueUpToMs, Predicate<DueTask> mayRun, Consumer<DueTask> work) {}
 
     TickApplier(EntryState state, ScheduleApplier schedules) {
         this.state = state;
@@ -127,7 +127,7 @@ final class TickApplier {
     private Step releaseStep() {
         long reserve = Math.max(rowsMax * 5 / 16, budget.above(0) - RELEASE_ROWS_MAX);
         return new Step(SCHEDULE, entry.supports(APPLICATIONS), nowMs,
-                due -> !Hold.isOn(state.transaction()) && schedules.mayRelease() && budget.takeAbove(reserve),
+                due -> !RestoreHold.isOn(state.transaction()) && schedules.mayRelease() && budget.takeAbove(reserve),
                 due -> schedules.release(due, budget));
     }
 
@@ -148,7 +148,7 @@ final class TickApplier {
         long sessionsMs = nowMs - Math.max(0, tick.getIncarnationRetentionMs());
         boolean tokens = entry.supports(TOKENS_AND_HEADERS);
         boolean chat = entry.reached(QUEUES_AND_CHAT);
-        Predicate<ScheduledTask> any = due -> budget.take();
+        Predicate<DueTask> any = due -> budget.take();
         HistoryTrimming trimming = new HistoryTrimming(state, recipients, budget);
         ReceiptExpiry receipts = new ReceiptExpiry(state, budget, receiptsMs);
         ConversationListMigration lists = new ConversationListMigration(state);
@@ -170,9 +170,9 @@ final class TickApplier {
         boolean erases = entry.supports(APPLICATIONS);
         boolean from04 = entry.reached(VERSION_0_4);
         boolean from05 = entry.reached(VERSION_0_5);
-        Predicate<ScheduledTask> any = due -> budget.take();
-        Predicate<ScheduledTask> most = leaving(rowsMax / 8);
-        Consumer<ScheduledTask> purge = due -> Purges.request(state, due.number());
+        Predicate<DueTask> any = due -> budget.take();
+        Predicate<DueTask> most = leaving(rowsMax / 8);
+        Consumer<DueTask> purge = due -> Purges.request(state, due.number());
         ErasureApplier erasures = new ErasureApplier(state);
         return List.of(
                 new Step(URGENT_PURGE, erases, nowMs, due -> Purges.mayStart(state, true) && budget.take(), purge),
@@ -187,11 +187,11 @@ final class TickApplier {
     }
 
     /** Returns a condition that leaves this many rows to the later steps. */
-    private Predicate<ScheduledTask> leaving(long reserve) {
+    private Predicate<DueTask> leaving(long reserve) {
         return due -> budget.takeAbove(reserve);
     }
 
-    private void forgetIfUnused(ScheduledTask incarnation, long cutoffMs) {
+    private void forgetIfUnused(DueTask incarnation, long cutoffMs) {
         SessionLedger ledger = state.sessions().find(incarnation.name(), incarnation.number());
         if (ledger != null && ledger.usedAtMs() > cutoffMs) {
             ledger.moveTask(state.taskQueue());
@@ -201,7 +201,7 @@ final class TickApplier {
     }
 
     private void run(Step step) {
-        ScheduledTask due = step.enabled() ? state.taskQueue().next(step.type(), step.dueUpToMs()) : null;
+        DueTask due = step.enabled() ? state.taskQueue().next(step.type(), step.dueUpToMs()) : null;
         while (due != null && step.mayRun().test(due)) {
             state.taskQueue().delete(due);
             step.work().accept(due);

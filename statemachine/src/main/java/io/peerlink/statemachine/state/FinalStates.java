@@ -34,8 +34,8 @@ public final class FinalStates {
                 .put(Tables.FINAL_STATES, KeyCodec.numbered(conversation, message.getSequence()), message.getRecord()));
         FinalState newest = trimmed.get(trimmed.size() - 1);
         state.taskQueue()
-                .put(new ScheduledTask(
-                        ScheduledTask.Type.FINAL_STATES,
+                .put(new DueTask(
+                        DueTask.Type.FINAL_STATES,
                         newest.getRecord().getSentAtMs(),
                         conversation,
                         trimmed.get(0).getSequence(),
@@ -44,7 +44,7 @@ public final class FinalStates {
     }
 
     /** Deletes the next rows of the task's range, and schedules the rest. Returns the cost in rows. */
-    public static long expire(EntryState state, ScheduledTask due) {
+    public static long expire(EntryState state, DueTask due) {
         List<Row<FinalStateRecord>> rows = state.transaction()
                 .page(
                         Tables.FINAL_STATES,

@@ -194,7 +194,7 @@ public final class OpenConversation {
             taskQueue.putExpiries(conversation, runFirst, expiries);
         }
         if (!entry.reached(Formats.APPLICATIONS)) {
-            taskQueue.put(new ScheduledTask(ScheduledTask.Type.RETENTION, clockMs, conversation, runFirst));
+            taskQueue.put(new DueTask(DueTask.Type.RETENTION, clockMs, conversation, runFirst));
         }
         run = null;
         span = null;

@@ -291,7 +291,7 @@ public final class OpenInbox {
     void store(Transaction transaction, TaskQueue tasks, long clockMs) {
         seal(transaction);
         if (waitingReceipts > 0 && !expiryScheduled) {
-            tasks.put(new ScheduledTask(ScheduledTask.Type.RECEIPTS, clockMs, peer, 0));
+            tasks.put(new DueTask(DueTask.Type.RECEIPTS, clockMs, peer, 0));
             expiryScheduled = true;
             changed = true;
         }

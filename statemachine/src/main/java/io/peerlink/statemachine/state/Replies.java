@@ -45,8 +45,8 @@ public final class Replies {
         byte[] key = request.key(replier);
         if (transaction.get(Tables.REPLIES, key) == null) {
             transaction.put(Tables.REPLIES, key, reply);
-            tasks.put(new ScheduledTask(
-                    ScheduledTask.Type.REPLY,
+            tasks.put(new DueTask(
+                    DueTask.Type.REPLY,
                     clockMs,
                     replier,
                     request.sequence(),
@@ -77,7 +77,7 @@ public final class Replies {
     }
 
     /** Deletes the reply that the task names. */
-    public void expire(ScheduledTask task) {
+    public void expire(DueTask task) {
         int separator = task.peer().indexOf(SEPARATOR);
         Request request =
                 new Request(task.peer().substring(0, separator), task.peer().substring(separator + 1), task.number());

@@ -116,8 +116,8 @@ public final class Revisions {
     private void cleanLater(Interval range) {
         if (of(transaction, conversation).getChangedMessages() > 0) {
             state.taskQueue()
-                    .put(new ScheduledTask(
-                            ScheduledTask.Type.CHANGE_CLEANUP,
+                    .put(new DueTask(
+                            DueTask.Type.CHANGE_CLEANUP,
                             state.clockMs(),
                             conversation,
                             range.first(),

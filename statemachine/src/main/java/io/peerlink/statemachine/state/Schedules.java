@@ -135,8 +135,8 @@ public final class Schedules {
         unlist(sender, id, pending);
         ScheduleRecord ended = result.clearSend().clearTokenAncestors().build();
         transaction.put(Tables.SCHEDULES, KeyCodec.numbered(sender, id), ended);
-        tasks.put(new ScheduledTask(
-                ScheduledTask.Type.ENDED_SCHEDULE, Math.max(clockMs, pending.getKeyExpiresAtMs()), sender, id));
+        tasks.put(new DueTask(
+                DueTask.Type.ENDED_SCHEDULE, Math.max(clockMs, pending.getKeyExpiresAtMs()), sender, id));
         return ended;
     }
 
@@ -176,7 +176,7 @@ public final class Schedules {
         return KeyCodec.append(KeyCodec.numbered(sender, schedule.getConversation(), schedule.getDueAtMs()), id);
     }
 
-    private static ScheduledTask task(String sender, long id, ScheduleRecord schedule) {
-        return new ScheduledTask(ScheduledTask.Type.SCHEDULE, schedule.getDueAtMs(), sender, id);
+    private static DueTask task(String sender, long id, ScheduleRecord schedule) {
+        return new DueTask(DueTask.Type.SCHEDULE, schedule.getDueAtMs(), sender, id);
     }
 }

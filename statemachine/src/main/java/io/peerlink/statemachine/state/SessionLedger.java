@@ -285,7 +285,7 @@ public final class SessionLedger {
                 && sequence < row.lastNumber() + row.value().getChecksumsCount();
     }
 
-    private ScheduledTask due() {
-        return new ScheduledTask(ScheduledTask.Type.INCARNATION, taskAtMs, peer, incarnation);
+    private DueTask due() {
+        return new DueTask(DueTask.Type.INCARNATION, taskAtMs, peer, incarnation);
     }
 }

@@ -42,7 +42,7 @@ public final class Sessions {
                 .build();
         transaction.put(Tables.INCARNATIONS, KeyCodec.numbered(peer, incarnation), fresh);
         sharedInboxes.invalidate(peer);
-        taskQueue.put(new ScheduledTask(ScheduledTask.Type.INCARNATION, clockMs, peer, incarnation));
+        taskQueue.put(new DueTask(DueTask.Type.INCARNATION, clockMs, peer, incarnation));
         SessionLedger ledger = new SessionLedger(transaction, peer, incarnation, fresh);
         open.computeIfAbsent(peer, any -> new TreeMap<>()).put(incarnation, ledger);
         return ledger;

@@ -12,17 +12,17 @@ import java.util.Map;
  * without it. Apply thread only.
  */
 public final class TaskProgress {
-    private final Map<ScheduledTask.Type, byte[]> starts = new EnumMap<>(ScheduledTask.Type.class);
+    private final Map<DueTask.Type, byte[]> starts = new EnumMap<>(DueTask.Type.class);
 
-    byte[] start(ScheduledTask.Type type) {
-        return starts.getOrDefault(type, ScheduledTask.firstKey(type));
+    byte[] start(DueTask.Type type) {
+        return starts.getOrDefault(type, DueTask.firstKey(type));
     }
 
-    void setStart(ScheduledTask.Type type, byte[] key) {
+    void setStart(DueTask.Type type, byte[] key) {
         starts.put(type, key);
     }
 
-    void lowerTo(ScheduledTask.Type type, byte[] key) {
+    void lowerTo(DueTask.Type type, byte[] key) {
         if (Arrays.compareUnsigned(key, start(type)) < 0) {
             starts.put(type, key);
         }

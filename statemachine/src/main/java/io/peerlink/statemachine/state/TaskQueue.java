@@ -13,7 +13,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The queue of {@link ScheduledTask}s, as the entry being applied reads and changes it.
+ * The queue of {@link DueTask}s, as the entry being applied reads and changes it.
  *
  * <p>All message tasks that one entry schedules for the same time share one row, however many conversations they cover.
  * Otherwise each message in an entry with many senders would cost two rows. Apply thread only.
@@ -38,7 +38,7 @@ public final class TaskQueue {
     }
 
     /** The type and time that all tasks of a row share. */
-    private record Slot(ScheduledTask.Type type, long timeMs) implements Comparable<Slot> {
+    private record Slot(DueTask.Type type, long timeMs) implements Comparable<Slot> {
         @Override
         public int compareTo(Slot other) {
             int types = type.compareTo(other.type);
@@ -48,11 +48,11 @@ public final class TaskQueue {
 
     /** A row whose tasks are being executed one by one. */
     private static final class OpenGroup {
-        private final ScheduledTask key;
+        private final DueTask key;
         private final DueRecord record;
         private int done;
 
-        private OpenGroup(ScheduledTask key, DueRecord record) {
+        private OpenGroup(DueTask key, DueRecord record) {
             this.key = key;
             this.record = record;
         }
@@ -61,9 +61,9 @@ public final class TaskQueue {
             return done == record.getRunsCount();
         }
 
-        private ScheduledTask first() {
+        private DueTask first() {
             DueRun run = record.getRuns(done);
-            return new ScheduledTask(
+            return new DueTask(
                     key.type(),
                     key.timeMs(),
                     run.getConversation(),
@@ -73,8 +73,8 @@ public final class TaskQueue {
         }
     }
 
-    public void put(ScheduledTask task) {
-        if (task.type() == ScheduledTask.Type.INCARNATION || task.type() == ScheduledTask.Type.SCHEDULE) {
+    public void put(DueTask task) {
+        if (task.type() == DueTask.Type.INCARNATION || task.type() == DueTask.Type.SCHEDULE) {
             // These tasks get rows of their own, so that they can be deleted by key.
             putRow(task, DueRecord.getDefaultInstance());
         } else {
@@ -95,15 +95,15 @@ public final class TaskQueue {
      */
     void putExpiries(String conversation, long first, SortedSet<Long> timesMs) {
         if (timesMs.size() > 1) {
-            put(new ScheduledTask(
-                    ScheduledTask.Type.EXPIRY, timesMs.first(), conversation, first, ScheduledTask.UNBOUNDED, ""));
+            put(new DueTask(
+                    DueTask.Type.EXPIRY, timesMs.first(), conversation, first, DueTask.UNBOUNDED, ""));
         } else {
-            timesMs.forEach(timeMs -> put(new ScheduledTask(ScheduledTask.Type.EXPIRY, timeMs, conversation, first)));
+            timesMs.forEach(timeMs -> put(new DueTask(DueTask.Type.EXPIRY, timeMs, conversation, first)));
         }
     }
 
     /** Removes a task, which must be the one that {@link #next} returned or have a row of its own. */
-    public void delete(ScheduledTask task) {
+    public void delete(DueTask task) {
         if (open != null && !open.isDone() && open.first().equals(task)) {
             open.done++;
         } else {
@@ -112,13 +112,13 @@ public final class TaskQueue {
     }
 
     /** Returns the first task of this type with a time up to {@code timeMs}, or null. */
-    public @Nullable ScheduledTask next(ScheduledTask.Type type, long timeMs) {
+    public @Nullable DueTask next(DueTask.Type type, long timeMs) {
         if (open != null && open.key.type() == type && !open.isDone()) {
             return open.first();
         }
         store();
         byte[] start = progress.start(type);
-        byte[] end = ScheduledTask.endKey(type, timeMs);
+        byte[] end = DueTask.endKey(type, timeMs);
         if (timeMs < 0 || Arrays.compareUnsigned(start, end) >= 0) {
             return null;
         }
@@ -127,7 +127,7 @@ public final class TaskQueue {
         if (row == null) {
             return null;
         }
-        ScheduledTask task = ScheduledTask.at(type, row.key());
+        DueTask task = DueTask.at(type, row.key());
         if (!task.isGroup()) {
             return task;
         }
@@ -144,7 +144,7 @@ public final class TaskQueue {
     }
 
     private void store(Slot slot, List<DueRun> runs) {
-        ScheduledTask group = ScheduledTask.group(slot.type, slot.timeMs, logIndex);
+        DueTask group = DueTask.group(slot.type, slot.timeMs, logIndex);
         // The row can exist only if a tick in this same entry has already stored tasks.
         DueRecord before = hasStored ? transaction.get(Tables.DUE, group.key()) : null;
         if (before != null) {
@@ -170,7 +170,7 @@ public final class TaskQueue {
         }
     }
 
-    private void putRow(ScheduledTask task, DueRecord record) {
+    private void putRow(DueTask task, DueRecord record) {
         byte[] key = task.key();
         transaction.put(Tables.DUE, key, record);
         progress.lowerTo(task.type(), key);

@@ -8,7 +8,7 @@ import io.peerlink.statemachine.Formats;
 import io.peerlink.statemachine.MessageRetention;
 import io.peerlink.statemachine.TrimView;
 import io.peerlink.statemachine.state.Floors;
-import io.peerlink.statemachine.state.ScheduledTask;
+import io.peerlink.statemachine.state.DueTask;
 import io.peerlink.statemachine.state.Tables;
 import io.peerlink.statemachine.store.KeyCodec;
 import io.peerlink.statemachine.store.ReadSnapshot;
@@ -70,8 +70,8 @@ public final class TrimPlanner implements TrimView {
     public Plan expiries(ByteString from, long aheadMs, int keysMax) {
         return plan(from, (rows, clockMs, trim) -> {
             // Tasks that are due already belong to the next tick.
-            byte[] start = max(from.toByteArray(), ScheduledTask.endKey(ScheduledTask.Type.EXPIRY, clockMs));
-            byte[] end = max(start, ScheduledTask.endKey(ScheduledTask.Type.EXPIRY, clockMs + aheadMs));
+            byte[] start = max(from.toByteArray(), DueTask.endKey(DueTask.Type.EXPIRY, clockMs));
+            byte[] end = max(start, DueTask.endKey(DueTask.Type.EXPIRY, clockMs + aheadMs));
             TaskScan tasks = new TaskScan(rows, new PlanBudget(keysMax), trim);
             return Progress.of(tasks.scan(start, end, tasks::hasNothingToExpire), end);
         });
@@ -80,7 +80,7 @@ public final class TrimPlanner implements TrimView {
     @Override
     public Plan obsoleteTasks(ByteString from, int keysMax) {
         return plan(from, (rows, clockMs, trim) -> {
-            byte[] first = ScheduledTask.firstKey(ScheduledTask.Type.RETENTION);
+            byte[] first = DueTask.firstKey(DueTask.Type.RETENTION);
             byte[] end = KeyCodec.endOf(first);
             TaskScan tasks = new TaskScan(rows, new PlanBudget(keysMax), trim);
             return Progress.of(tasks.scan(max(from.toByteArray(), first), end, any -> true), end);

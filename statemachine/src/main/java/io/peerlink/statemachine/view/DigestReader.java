@@ -3,7 +3,7 @@ package io.peerlink.statemachine.view;
 import com.google.protobuf.ByteString;
 import io.peerlink.statemachine.LogPosition;
 import io.peerlink.statemachine.StateDigest;
-import io.peerlink.statemachine.state.ScheduledTask;
+import io.peerlink.statemachine.state.DueTask;
 import io.peerlink.statemachine.state.Tables;
 import io.peerlink.statemachine.store.ColumnFamily;
 import io.peerlink.statemachine.store.ReadSnapshot;
@@ -54,7 +54,7 @@ final class DigestReader {
     private static boolean isContent(ColumnFamily family, byte[] key) {
         return switch (family) {
             case APPLIED, INCARNATIONS, OUTCOMES, SWEEP, PURGE -> false;
-            case DUE -> !ScheduledTask.isOf(ScheduledTask.Type.INCARNATION, key);
+            case DUE -> !DueTask.isOf(DueTask.Type.INCARNATION, key);
             case NAMES, PEERS, GROUPS, MEMBERS, TENURES, MEMBERSHIPS, CONVERSATIONS, MESSAGES, INBOX, CURSORS -> true;
             case DELIVERED_MARKS, READ_MARKS, ENDINGS, INVITES, INVITATIONS, BANS, BLOCKS, FORMER_READERS -> true;
             case TOKENS, IDEMPOTENCY_KEYS, QUEUES, JOBS, JOB_INDEX, LEASES, LAST_LEASES, REPLIES -> true;

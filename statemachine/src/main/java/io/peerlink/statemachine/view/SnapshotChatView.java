@@ -11,7 +11,7 @@ import io.peerlink.statemachine.state.Directory;
 import io.peerlink.statemachine.state.Isolation;
 import io.peerlink.statemachine.state.Peers;
 import io.peerlink.statemachine.state.Replies;
-import io.peerlink.statemachine.state.ScheduledTask;
+import io.peerlink.statemachine.state.DueTask;
 import io.peerlink.statemachine.state.Tables;
 import io.peerlink.statemachine.store.KeyCodec;
 import io.peerlink.statemachine.store.ReadSnapshot;
@@ -33,7 +33,7 @@ final class SnapshotChatView implements ChatView {
     @Override
     public Optional<ConversationPage> conversations(String peer, ListPosition after, int conversationsMax) {
         try (ReadSnapshot rows = store.snapshot()) {
-            return ScheduledTask.exists(rows, ScheduledTask.Type.LISTING)
+            return DueTask.exists(rows, DueTask.Type.LISTING)
                     ? Optional.empty()
                     : Optional.of(new ConversationListReader(rows, new MessageReader(rows, runs), peer)
                             .read(after, conversationsMax));

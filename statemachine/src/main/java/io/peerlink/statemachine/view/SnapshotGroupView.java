@@ -11,7 +11,7 @@ import io.peerlink.statemachine.StateView;
 import io.peerlink.statemachine.state.FormerMembers;
 import io.peerlink.statemachine.state.GroupVisibility;
 import io.peerlink.statemachine.state.Groups;
-import io.peerlink.statemachine.state.ScheduledTask;
+import io.peerlink.statemachine.state.DueTask;
 import io.peerlink.statemachine.state.Tables;
 import io.peerlink.statemachine.store.KeyCodec;
 import io.peerlink.statemachine.store.ReadSnapshot;
@@ -65,7 +65,7 @@ final class SnapshotGroupView implements GroupView {
         AppliedRecord applied = rows.get(Tables.APPLIED, Tables.appliedKey());
         return applied != null
                         && applied.getClusterFormat() >= Formats.VERSION_0_5
-                        && !ScheduledTask.exists(rows, ScheduledTask.Type.TEXT_MIGRATION)
+                        && !DueTask.exists(rows, DueTask.Type.TEXT_MIGRATION)
                 ? Tables.PUBLIC_GROUPS
                 : Tables.GROUPS;
     }

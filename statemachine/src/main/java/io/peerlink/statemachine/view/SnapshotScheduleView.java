@@ -13,10 +13,10 @@ import io.peerlink.statemachine.StateView;
 import io.peerlink.statemachine.state.Entitlements;
 import io.peerlink.statemachine.state.Floors;
 import io.peerlink.statemachine.state.FormerMembers;
-import io.peerlink.statemachine.state.Hold;
+import io.peerlink.statemachine.state.RestoreHold;
 import io.peerlink.statemachine.state.JobRange;
 import io.peerlink.statemachine.state.Purges;
-import io.peerlink.statemachine.state.ScheduledTask;
+import io.peerlink.statemachine.state.DueTask;
 import io.peerlink.statemachine.state.Schedules;
 import io.peerlink.statemachine.state.Tables;
 import io.peerlink.statemachine.store.KeyCodec;
@@ -100,7 +100,7 @@ final class SnapshotScheduleView implements ScheduleView {
     @Override
     public boolean isOnHold() {
         try (ReadSnapshot rows = store.snapshot()) {
-            return Hold.isOn(rows);
+            return RestoreHold.isOn(rows);
         }
     }
 
@@ -109,7 +109,7 @@ final class SnapshotScheduleView implements ScheduleView {
         long nowMs = clockMs.getAsLong();
         try (ReadSnapshot rows = store.backgroundSnapshot()) {
             return nowMs
-                    - ScheduledTask.earliest(rows, ScheduledTask.Type.SCHEDULE, nowMs)
+                    - DueTask.earliest(rows, DueTask.Type.SCHEDULE, nowMs)
                             .orElse(nowMs);
         }
     }

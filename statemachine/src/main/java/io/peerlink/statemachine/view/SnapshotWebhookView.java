@@ -3,7 +3,7 @@ package io.peerlink.statemachine.view;
 import io.peerlink.state.v1.PeerRecord;
 import io.peerlink.state.v1.WebhookRecord;
 import io.peerlink.statemachine.WebhookView;
-import io.peerlink.statemachine.state.Hold;
+import io.peerlink.statemachine.state.RestoreHold;
 import io.peerlink.statemachine.state.Peers;
 import io.peerlink.statemachine.state.Tables;
 import io.peerlink.statemachine.store.KeyCodec;
@@ -55,7 +55,7 @@ final class SnapshotWebhookView implements WebhookView {
                 record.getPreviousSecret(),
                 record.getPreviousUntilMs(),
                 record.getPaused()
-                        || Hold.isOn(rows)
+                        || RestoreHold.isOn(rows)
                         || (record.getNotifyAfterMs() == 0
                                 && Peers.findOrEmpty(rows, owner).getSuspended()),
                 record.getGeneration(),

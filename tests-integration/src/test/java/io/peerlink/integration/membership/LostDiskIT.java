@@ -51,7 +51,7 @@ final class LostDiskIT {
     }
 
     private static boolean isKnownToOthers(LocalRouter router) throws IOException {
-        String incarnation = DataDirectory.ownerOf(router.data()).orElseThrow().incarnation();
+        String incarnation = DataDirectory.ownerOf(router.data()).orElseThrow().directoryId();
         for (LocalRouter other : CLUSTER.routers()) {
             if (!other.id().equals(router.id())
                     && !Files.readString(other.data().resolve("known-routers.properties"))

@@ -6,12 +6,12 @@ import io.peerlink.integration.simulation.RaftModel.Entry;
 import io.peerlink.log.v1.Batch;
 import io.peerlink.log.v1.Proposal;
 import io.peerlink.server.raft.AppliedWaiters;
-import io.peerlink.server.raft.ApplyListener;
+import io.peerlink.server.raft.ApplyObserver;
 import io.peerlink.server.raft.CommandLog;
 import io.peerlink.server.raft.CommandLog.AppendResult;
 import io.peerlink.server.raft.LocalReplica;
 import io.peerlink.server.raft.NotLeaderException;
-import io.peerlink.server.raft.RaftListener;
+import io.peerlink.server.raft.RaftObserver;
 import io.peerlink.server.raft.RouterStatus.Member;
 import io.peerlink.statemachine.ApplyResult;
 import io.peerlink.statemachine.Effect;
@@ -36,10 +36,10 @@ final class Replica implements CommandLog, LocalReplica {
     private final String address;
     private StateMachine machine;
     private VirtualProcess process;
-    private RaftListener listener = new NoListener();
+    private RaftObserver listener = new NoListener();
     private final List<Append> inFlight = new ArrayList<>();
     private final List<CompletableFuture<Long>> reads = new ArrayList<>();
-    private ApplyListener applyListener = new ApplyListener() {};
+    private ApplyObserver applyListener = new ApplyObserver() {};
     private AppliedWaiters waiters = new AppliedWaiters();
     private ProposalCheck proposals;
     private long lagsUntil;
@@ -53,7 +53,7 @@ final class Replica implements CommandLog, LocalReplica {
     private @Nullable String leaderAddress;
 
     /** A placeholder listener that is used until the router is assembled. */
-    private static final class NoListener implements RaftListener {
+    private static final class NoListener implements RaftObserver {
         @Override
         public void onApplied(List<Effect> effects) {}
 
@@ -108,7 +108,7 @@ final class Replica implements CommandLog, LocalReplica {
         return raft.scheduler();
     }
 
-    void listen(RaftListener router, ApplyListener observer) {
+    void listen(RaftObserver router, ApplyObserver observer) {
         listener = router;
         applyListener = observer;
         observer.onStateOpened();

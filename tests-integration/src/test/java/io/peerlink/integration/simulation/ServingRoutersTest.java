@@ -25,7 +25,7 @@ import io.peerlink.protocol.v1.SubmitRequest;
 import io.peerlink.server.edge.api.Operation;
 import io.peerlink.server.edge.api.Operations;
 import io.peerlink.server.edge.protocol.ErrorMapper;
-import io.peerlink.server.edge.session.SessionListener;
+import io.peerlink.server.edge.session.SessionCallbacks;
 import io.peerlink.server.edge.session.SessionTransport;
 import java.net.SocketAddress;
 import java.time.Duration;
@@ -327,7 +327,7 @@ final class ServingRoutersTest {
         String apiToken = scene.register(router, name);
         VirtualProcess process = scene.cluster.routers().get(router).process();
         CompletableFuture<String> attached = new CompletableFuture<>();
-        SessionListener session = scene.cluster.routers().get(router).api().openSession(new SessionTransport() {
+        SessionCallbacks session = scene.cluster.routers().get(router).api().openSession(new SessionTransport() {
             @Override
             public void write(RouterFrame frame) {
                 if (frame.hasAttached()) {

@@ -171,7 +171,7 @@ public final class ClusterHandler {
         IntroduceResponse.Builder response = IntroduceResponse.newBuilder();
         EpochLog.epochOf(cluster.reads(), data.owner().restoredIndex()).ifPresent(response::setEpoch);
         return response.setSelf(RouterIdentityVerifier.self(context.config(), data.owner()))
-                .setKnownIncarnation(data.incarnationOf(id).orElse(""))
+                .setKnownIncarnation(data.directoryIdOf(id).orElse(""))
                 .setMember(member)
                 .setHasEntries(now.commitIndex() >= 0)
                 .setClockMs(System.currentTimeMillis())

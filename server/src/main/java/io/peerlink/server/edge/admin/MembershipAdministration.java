@@ -149,7 +149,7 @@ final class MembershipAdministration {
             // Older versions would take the Raft id for the router id.
             UnaryAdmission.requireFormat(format, Formats.APPLICATIONS);
         }
-        Optional<String> known = cluster.data().incarnationOf(raftId);
+        Optional<String> known = cluster.data().directoryIdOf(raftId);
         if (known.isPresent() && !known.get().equals(other.getIncarnation())) {
             throw new RouterException(
                     ErrorCode.ROUTER_EXISTS,

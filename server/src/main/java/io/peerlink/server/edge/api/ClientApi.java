@@ -1,7 +1,7 @@
 package io.peerlink.server.edge.api;
 
 import com.google.protobuf.Message;
-import io.peerlink.server.edge.session.SessionListener;
+import io.peerlink.server.edge.session.SessionCallbacks;
 import io.peerlink.server.edge.session.SessionTransport;
 import java.util.concurrent.CompletableFuture;
 
@@ -15,7 +15,7 @@ public interface ClientApi {
             Operation<Q, R> operation, Q request, CallContext caller);
 
     /** Starts a session and requests its first frame. The adapter reports the transport's events to the result. */
-    SessionListener openSession(SessionTransport transport);
+    SessionCallbacks openSession(SessionTransport transport);
 
     /** Returns the requests in progress, and whether this router hands its clients over. */
     OpenRequests requests();

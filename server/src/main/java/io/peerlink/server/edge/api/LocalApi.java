@@ -44,7 +44,7 @@ import io.peerlink.server.edge.session.JwtLogin;
 import io.peerlink.server.edge.session.PeerStream;
 import io.peerlink.server.edge.session.PollContext;
 import io.peerlink.server.edge.session.SessionDrain;
-import io.peerlink.server.edge.session.SessionListener;
+import io.peerlink.server.edge.session.SessionCallbacks;
 import io.peerlink.server.edge.session.SessionTransport;
 import io.peerlink.server.edge.session.SubmitHandler;
 import io.peerlink.server.edge.session.TokenHandler;
@@ -572,7 +572,7 @@ private void bindWithdrawals(WithdrawHandler withdrawals, ErasureHandler erasure
     }
 
     @Override
-    public SessionListener openSession(SessionTransport transport) {
+    public SessionCallbacks openSession(SessionTransport transport) {
         return new PeerStream(context, mapper, jwts, transport);
     }
 

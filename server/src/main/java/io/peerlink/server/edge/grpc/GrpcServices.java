@@ -32,7 +32,7 @@ import io.peerlink.server.edge.api.ClientApi;
 import io.peerlink.server.edge.api.Operation;
 import io.peerlink.server.edge.api.Operations;
 import io.peerlink.server.edge.limits.ConnectionLimiter;
-import io.peerlink.server.edge.session.SessionListener;
+import io.peerlink.server.edge.session.SessionCallbacks;
 import java.net.SocketAddress;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -141,7 +141,7 @@ public final class GrpcServices {
     private StreamObserver<ClientFrame> session(
             ServerCall<?, ?> call, ServerCallStreamObserver<RouterFrame> responses) {
         responses.disableAutoRequest();
-        SessionListener session = api.openSession(
+        SessionCallbacks session = api.openSession(
                 GrpcSessionTransport.current(responses, remote(call), CallMetadata.channelBinding(call)));
         responses.setOnReadyHandler(session::onWritable);
         responses.setOnCancelHandler(session::onClosed);

@@ -5,7 +5,7 @@ import io.grpc.netty.shaded.io.netty.util.internal.ThreadExecutorMap;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.peerlink.protocol.v1.RouterFrame;
 import io.peerlink.server.edge.session.SessionTransport;
-import io.peerlink.server.submit.OutcomeListener;
+import io.peerlink.server.submit.OutcomeCallback;
 import java.net.SocketAddress;
 import java.util.Objects;
 import java.util.concurrent.Executor;
@@ -27,7 +27,7 @@ record GrpcSessionTransport(
             ServerCallStreamObserver<RouterFrame> call, @Nullable SocketAddress remote, ByteString channelBinding) {
         return new GrpcSessionTransport(
                 call,
-                Objects.requireNonNullElse(ThreadExecutorMap.currentExecutor(), OutcomeListener.DIRECT),
+                Objects.requireNonNullElse(ThreadExecutorMap.currentExecutor(), OutcomeCallback.DIRECT),
                 remote,
                 channelBinding);
     }

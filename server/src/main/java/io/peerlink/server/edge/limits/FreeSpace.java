@@ -17,37 +17,37 @@ public final class FreeSpace {
     private static final long SLACK_BYTES = 64 << 20;
 
     private final Path directory;
-    private final LongSupplier floor;
+    private final LongSupplier reserve;
     private volatile boolean low;
     private volatile boolean leaderLow;
 
     /**
      * @param directory a directory on the monitored disk
-     * @param floorBytes the free space below which the disk is low; 0 disables the check
+     * @param reserveBytes the free space below which the disk is low; 0 disables the check
      */
-    public FreeSpace(Path directory, long floorBytes) {
-        this(directory, () -> floorBytes);
+    public FreeSpace(Path directory, long reserveBytes) {
+        this(directory, () -> reserveBytes);
     }
 
-    /** Creates an instance whose floor, in bytes, changes over time. */
-    public FreeSpace(Path directory, LongSupplier floor) {
+    /** Creates an instance whose reserve, in bytes, changes over time. */
+    public FreeSpace(Path directory, LongSupplier reserve) {
         this.directory = directory;
-        this.floor = floor;
+        this.reserve = reserve;
     }
 
-    /** Measures the free space. To avoid flapping, the low state ends only when slightly more than the floor is free. */
+    /** Measures the free space. To avoid flapping, the low state ends only when slightly more than the reserve is free. */
     public void refresh() {
         try {
-            long floorBytes = floor.getAsLong();
+            long reserveBytes = reserve.getAsLong();
             long free = Files.getFileStore(directory).getUsableSpace();
-            boolean now = free < floorBytes + (low ? Math.min(floorBytes / 8, SLACK_BYTES) : 0);
+            boolean now = free < reserveBytes + (low ? Math.min(reserveBytes / 8, SLACK_BYTES) : 0);
             if (now != low) {
                 low = now;
                 LOGGER.warn(
                         "{} bytes are free in {}, disk-free-min is {}: new messages are {}",
                         free,
                         directory,
-                        floorBytes,
+                        reserveBytes,
                         now ? "rejected" : "accepted again");
             }
         } catch (IOException e) {

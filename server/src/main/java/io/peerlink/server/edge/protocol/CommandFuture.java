@@ -4,7 +4,7 @@ import io.peerlink.log.v1.Command;
 import io.peerlink.protocol.v1.Error;
 import io.peerlink.protocol.v1.ErrorCode;
 import io.peerlink.server.submit.CommandBatcher;
-import io.peerlink.server.submit.OutcomeListener;
+import io.peerlink.server.submit.OutcomeCallback;
 import io.peerlink.statemachine.Outcome;
 import io.peerlink.statemachine.Rejection;
 import java.util.Optional;
@@ -17,7 +17,7 @@ import java.util.function.Function;
  * <p>A rejection or an unknown outcome fails the future with a {@link RouterException}. The future completes on the
  * replies thread, which must not be blocked.
  */
-public final class CommandFuture<T extends Outcome> implements OutcomeListener {
+public final class CommandFuture<T extends Outcome> implements OutcomeCallback {
     private final CompletableFuture<T> future = new CompletableFuture<>();
     private final Class<T> expected;
     private final Function<Rejection, Error> errors;

@@ -17,7 +17,7 @@ import io.peerlink.server.edge.protocol.ErrorMapper;
 import io.peerlink.server.edge.protocol.RouterException;
 import io.peerlink.server.edge.session.EdgeContext;
 import io.peerlink.server.edge.session.LeaderGate;
-import io.peerlink.server.edge.session.SessionListener;
+import io.peerlink.server.edge.session.SessionCallbacks;
 import io.peerlink.server.edge.session.SessionTransport;
 import io.peerlink.server.raft.RouterStatus.Member;
 import io.peerlink.server.raft.Routers;
@@ -70,7 +70,7 @@ public final class RelayApi implements ClientApi, BackupApi, AutoCloseable {
     }
 
     @Override
-    public SessionListener openSession(SessionTransport transport) {
+    public SessionCallbacks openSession(SessionTransport transport) {
         return local.openSession(transport);
     }
 

@@ -21,7 +21,7 @@ import io.peerlink.server.edge.protocol.FrameMapper;
 import io.peerlink.server.edge.protocol.Permissions;
 import io.peerlink.server.edge.protocol.RequestMapper;
 import io.peerlink.server.edge.session.SessionRegistry.SessionKey;
-import io.peerlink.server.submit.OutcomeListener;
+import io.peerlink.server.submit.OutcomeCallback;
 import io.peerlink.statemachine.Formats;
 import io.peerlink.statemachine.Outcome;
 import io.peerlink.statemachine.Outcome.RequestResult;
@@ -261,7 +261,7 @@ return inForce < Formats.NEWEST && inForce < RequestMapper.formatOf(principal, r
     }
 
     /** Runs on the connection's event loop, so that the client receives outcomes in log order. */
-    private abstract class SessionOutcome implements OutcomeListener {
+    private abstract class SessionOutcome implements OutcomeCallback {
         @Override
         public final Executor executor() {
             return writer.eventLoop();
@@ -440,7 +440,7 @@ return inForce < Formats.NEWEST && inForce < RequestMapper.formatOf(principal, r
     }
 
     /** Keeps a client that waits for outcomes from looking for another router. */
-    void hold() {
+    void sendKeepAlive() {
         if (unsettled.get() > 0 && writer.isWritable() && writer.acceptsHeartbeats()) {
             writer.heartbeat();
         }

@@ -19,7 +19,7 @@ import io.peerlink.server.edge.protocol.RouterException;
 import io.peerlink.server.edge.session.SessionRegistry.SessionKey;
 import io.peerlink.server.raft.LogUnavailableException;
 import io.peerlink.server.submit.CommandBatcher.Submission;
-import io.peerlink.server.submit.OutcomeListener;
+import io.peerlink.server.submit.OutcomeCallback;
 import io.peerlink.statemachine.Formats;
 import io.peerlink.statemachine.Outcome;
 import io.peerlink.statemachine.Rejection;
@@ -41,7 +41,7 @@ import org.jspecify.annotations.Nullable;
  * on the transport's executor, and none of them blocks. The attach continues on a work thread and on the replies
  * thread. Any thread may call {@link #goAway} and {@link #end}. This object's lock guards {@link #state}.
  */
-public final class PeerStream implements SessionListener {
+public final class PeerStream implements SessionCallbacks {
     private static final int PROTOCOL_VERSION = 1;
     /** Attaches share one lane of the log's queue, so that a displaced crowd does not delay the attached sessions. No name has a "~". */
     private static final String ATTACHES = "~attaches";
@@ -371,7 +371,7 @@ public final class PeerStream implements SessionListener {
     }
 
     /** Handles the outcome of an attach command. A rejection or an unknown outcome ends the stream. */
-    private final class AttachStep implements OutcomeListener {
+    private final class AttachStep implements OutcomeCallback {
         private final java.util.function.Consumer<Outcome> next;
 
         private AttachStep(java.util.function.Consumer<Outcome> next) {
@@ -404,9 +404,9 @@ public final class PeerStream implements SessionListener {
         return movable;
     }
 
-    void hold() {
+    void sendKeepAlive() {
         if (state() instanceof StreamState.Open open) {
-            open.session().hold();
+            open.session().sendKeepAlive();
         }
     }
 

@@ -249,8 +249,8 @@ public final class SessionRegistry {
     }
 
     /** Shows the sessions that wait for outcomes that this router is alive. It visits every session, so call it only while the log stalls. */
-    public void hold() {
-        byToken.values().forEach(PeerStream::hold);
+    public void sendKeepAlive() {
+        byToken.values().forEach(PeerStream::sendKeepAlive);
     }
 
     /** Ends the sessions whose API token or JWT has expired. */

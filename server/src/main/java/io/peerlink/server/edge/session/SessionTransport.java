@@ -22,7 +22,7 @@ public interface SessionTransport {
     /** Returns true if a frame would be sent without buffering. Any thread may call this. */
     boolean isWritable();
 
-    /** Lets the adapter deliver one more frame to {@link SessionListener#onFrame}. This is the inbound back-pressure. */
+    /** Lets the adapter deliver one more frame to {@link SessionCallbacks#onFrame}. This is the inbound back-pressure. */
     void requestNext();
 
     /** Returns the serial executor on which the adapter delivers frames. The core handles outcomes on it too. */

@@ -2,7 +2,7 @@ package io.peerlink.server.raft.node;
 
 import io.peerlink.server.config.ServerConfig;
 import io.peerlink.server.raft.replication.FollowerPositions;
-import io.peerlink.server.raft.storage.DiskFloor;
+import io.peerlink.server.raft.storage.DiskReserve;
 import io.peerlink.server.raft.storage.LogRetention;
 import io.peerlink.server.raft.storage.LogRetention.Indexes;
 import io.peerlink.server.raft.storage.LogRetention.Segment;
@@ -37,7 +37,7 @@ final class DiskCleanup {
     private static final Duration IDLE_TIME = Duration.ofSeconds(10);
 
     private static final long IDLE_BYTES = 64 << 10;
-    /** Space is short this far above the floor, so that cleanup begins before the leader refuses messages. */
+    /** Space is short this far above the reserve, so that cleanup begins before the leader refuses messages. */
     private static final long SHORT_MARGIN_BYTES = 128 << 20;
 
     private static final Duration PERIOD = Duration.ofSeconds(2);
@@ -45,7 +45,7 @@ final class DiskCleanup {
     private final ReplicatedStateMachine stateMachine;
     private final Supplier<RaftServer.Division> division;
     private final FollowerPositions followers;
-    private final DiskFloor floor;
+    private final DiskReserve reserve;
     private final LogRetention retention;
     private final StoredLog log;
     private final PurgedSegments purged;
@@ -62,12 +62,12 @@ final class DiskCleanup {
             ReplicatedStateMachine stateMachine,
             Supplier<RaftServer.Division> division,
             FollowerPositions followers,
-            DiskFloor floor,
+            DiskReserve reserve,
             ServerConfig config) {
         this.stateMachine = stateMachine;
         this.division = division;
         this.followers = followers;
-        this.floor = floor;
+        this.reserve = reserve;
         this.retention = LogRetention.of(config.raft());
         this.log = StoredData.of(config).log();
         this.purged = new PurgedSegments(log);
@@ -102,9 +102,9 @@ final class DiskCleanup {
         }
         lastRunNanos = now;
         checkpointAtLastRun = checkpoint;
-        stateMachine.storeUsage().ifPresent(use -> floor.setTableBytes(use.tableBytes()));
+        stateMachine.storeUsage().ifPresent(use -> reserve.setTableBytes(use.tableBytes()));
         long free = dataDirectory.getUsableSpace();
-        boolean shortOfSpace = free < floor.bytes() + SHORT_MARGIN_BYTES;
+        boolean shortOfSpace = free < reserve.bytes() + SHORT_MARGIN_BYTES;
         List<Segment> segments = log.closedSegments();
         if (!isIdle(now) && !shortOfSpace) {
             purge(segments, checkpoint, false, 0);

@@ -2,7 +2,7 @@ package io.peerlink.server.raft.node;
 
 import io.peerlink.server.config.ServerConfig;
 import io.peerlink.server.identity.DataDirectory;
-import io.peerlink.server.raft.ApplyListener;
+import io.peerlink.server.raft.ApplyObserver;
 import io.peerlink.server.raft.CommandLog;
 import io.peerlink.server.raft.ElectionTimeouts;
 import io.peerlink.server.raft.Halt;
@@ -12,7 +12,7 @@ import io.peerlink.server.raft.MembershipOutcome;
 import io.peerlink.server.raft.NotLeaderException;
 import io.peerlink.server.raft.OrderlyHalt;
 import io.peerlink.server.raft.RaftCounts;
-import io.peerlink.server.raft.RaftListener;
+import io.peerlink.server.raft.RaftObserver;
 import io.peerlink.server.raft.RouterStatus;
 import io.peerlink.server.raft.RouterStatus.Member;
 import io.peerlink.server.raft.RouterStatus.Role;
@@ -26,7 +26,7 @@ import io.peerlink.server.raft.election.MissingAppenderDetector;
 import io.peerlink.server.raft.replication.CatchUpTracker;
 import io.peerlink.server.raft.replication.FollowerPositions;
 import io.peerlink.server.raft.replication.LeadershipProof;
-import io.peerlink.server.raft.storage.DiskFloor;
+import io.peerlink.server.raft.storage.DiskReserve;
 import io.peerlink.server.raft.storage.DiskProbe;
 import io.peerlink.server.raft.storage.StoredData;
 import io.peerlink.server.raft.transport.RaftMembers;
@@ -106,7 +106,7 @@ public final class RaftNode implements LocalReplica, Routers, AutoCloseable {
     private final OrderlyHalt halt;
     private final ClosedLogWatch closedLogWatch;
     private final DiskProbe diskProbe;
-    private final DiskFloor diskFloor;
+    private final DiskReserve diskReserve;
     private final DiskCleanup cleanup;
     private final CheckpointSchedule checkpoints;
     private final InFlightBatches inFlight = new InFlightBatches();
@@ -128,7 +128,7 @@ public final class RaftNode implements LocalReplica, Routers, AutoCloseable {
     public RaftNode(
             ServerConfig config,
             DataDirectory data,
-            RaftListener listener,
+            RaftObserver listener,
             BooleanSupplier unknownToOthers,
             Optional<RouterTls> tls,
             Halt onFault)
@@ -184,8 +184,8 @@ public final class RaftNode implements LocalReplica, Routers, AutoCloseable {
                 stateMachine,
                 addresses,
                 new ElectionTimeouts(config.raft().electionTimeoutMin(), electionTimeoutMax));
-        this.diskFloor = new DiskFloor(config.diskFreeMin());
-        this.cleanup = new DiskCleanup(stateMachine, this::division, positions, diskFloor, config);
+        this.diskReserve = new DiskReserve(config.diskFreeMin());
+        this.cleanup = new DiskCleanup(stateMachine, this::division, positions, diskReserve, config);
         this.checkpoints = new CheckpointSchedule(stateMachine, membership, cleanup, config);
         this.closedLogWatch = new ClosedLogWatch(this::division, server.getId(), unknownToOthers, halt);
         this.diskProbe = new DiskProbe(config.dataDir().resolve("disk.probe"), this::syncedIndex, halt);
@@ -198,7 +198,7 @@ public final class RaftNode implements LocalReplica, Routers, AutoCloseable {
     private static boolean isTrusted(String raftId, ServerConfig config, DataDirectory data) {
         return !data.owner().restored()
                 || config.routers().stream().noneMatch(router -> router.id().equals(raftId))
-                || data.incarnationOf(raftId).isPresent();
+                || data.directoryIdOf(raftId).isPresent();
     }
 
     /** Makes Ratis throw where it would exit the JVM, for example if it cannot bind its port. It affects the whole JVM. */
@@ -323,8 +323,8 @@ public final class RaftNode implements LocalReplica, Routers, AutoCloseable {
     }
 
     /** Returns the free disk space below which new messages are refused; it grows with the tables. */
-    public long diskFloorBytes() {
-        return diskFloor.bytes();
+    public long diskReserveBytes() {
+        return diskReserve.bytes();
     }
 
     /** Returns the log index of the newest purge that this router has finished since it started, or 0. */
@@ -382,7 +382,7 @@ public final class RaftNode implements LocalReplica, Routers, AutoCloseable {
     }
 
     /** Sets the replica's observer. Call it before {@link #start}. */
-    public void listen(ApplyListener listener) {
+    public void listen(ApplyObserver listener) {
         stateMachine.listen(listener);
     }
 

@@ -2,14 +2,14 @@ package io.peerlink.server.raft.node;
 
 import io.peerlink.log.v1.Batch;
 import io.peerlink.server.raft.AppliedWaiters;
-import io.peerlink.server.raft.ApplyListener;
+import io.peerlink.server.raft.ApplyObserver;
 import io.peerlink.server.raft.Checkpoints;
 import io.peerlink.server.raft.Commands;
 import io.peerlink.server.raft.FatalFault;
 import io.peerlink.server.raft.Halt;
 import io.peerlink.server.raft.LogUnavailableException;
 import io.peerlink.server.raft.RaftCounts;
-import io.peerlink.server.raft.RaftListener;
+import io.peerlink.server.raft.RaftObserver;
 import io.peerlink.server.raft.node.InFlightBatches.InFlight;
 import io.peerlink.server.raft.replication.ExpeditedRouters;
 import io.peerlink.server.raft.replication.PendingTruncations;
@@ -81,7 +81,7 @@ public final class ReplicatedStateMachine extends BaseStateMachine implements Ch
     private final Path nextDirectory;
     private final RaftConfigBackup configBackup;
     private final InFlightBatches inFlight;
-    private final RaftListener listener;
+    private final RaftObserver listener;
     private final Halt halt;
     private final CheckpointVerifier verifier;
     private final ExecutorService writer = Executors.newSingleThreadExecutor(task -> {
@@ -100,10 +100,10 @@ public final class ReplicatedStateMachine extends BaseStateMachine implements Ch
     private final PendingTruncations truncations = new PendingTruncations();
     private final AppliedWaiters waiters = new AppliedWaiters();
     private final ExpeditedRouters expedited = new ExpeditedRouters(System::nanoTime);
-    private volatile ApplyListener applyListener = new ApplyListener() {};
+    private volatile ApplyObserver applyListener = new ApplyObserver() {};
 
     /** @param halt called if the log cannot be written or applied */
-    public ReplicatedStateMachine(Path dataDirectory, InFlightBatches inFlight, RaftListener listener, Halt halt) {
+    public ReplicatedStateMachine(Path dataDirectory, InFlightBatches inFlight, RaftObserver listener, Halt halt) {
         this.liveDirectory = dataDirectory.resolve("live");
         this.nextDirectory = dataDirectory.resolve("next-checkpoint");
         this.configBackup = RaftConfigBackup.in(dataDirectory);
@@ -189,7 +189,7 @@ public final class ReplicatedStateMachine extends BaseStateMachine implements Ch
         waiters.advance(index);
     }
 
-    void listen(ApplyListener observer) {
+    void listen(ApplyObserver observer) {
         applyListener = observer;
     }
 

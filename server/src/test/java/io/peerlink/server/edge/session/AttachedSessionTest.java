@@ -17,7 +17,7 @@ import io.peerlink.protocol.v1.Requests;
 import io.peerlink.protocol.v1.RouterFrame;
 import io.peerlink.protocol.v1.Subscribe;
 import io.peerlink.server.edge.auth.Principal;
-import io.peerlink.server.submit.OutcomeListener;
+import io.peerlink.server.submit.OutcomeCallback;
 import io.peerlink.statemachine.Outcome;
 import io.peerlink.statemachine.Rejection;
 import io.peerlink.statemachine.StateView.InboxPage;
@@ -153,7 +153,7 @@ final class AttachedSessionTest extends EdgeFixture {
         assertThat(client.ended).isDone();
     }
 
-    private static final class IgnoredOutcome implements OutcomeListener {
+    private static final class IgnoredOutcome implements OutcomeCallback {
         @Override
         public void onOutcome(Outcome outcome) {}
 

@@ -2,7 +2,7 @@ package io.peerlink.server.edge.session;
 
 import com.google.protobuf.ByteString;
 import io.peerlink.protocol.v1.RouterFrame;
-import io.peerlink.server.submit.OutcomeListener;
+import io.peerlink.server.submit.OutcomeCallback;
 import java.net.SocketAddress;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -41,7 +41,7 @@ final class RecordedTransport implements SessionTransport {
 
     @Override
     public Executor executor() {
-        return OutcomeListener.DIRECT;
+        return OutcomeCallback.DIRECT;
     }
 
     @Override

@@ -10,7 +10,7 @@ import io.peerlink.server.config.ServerConfig;
 import io.peerlink.server.identity.DataDirectory;
 import io.peerlink.server.raft.MembershipChange;
 import io.peerlink.server.raft.MembershipOutcome;
-import io.peerlink.server.raft.RaftListener;
+import io.peerlink.server.raft.RaftObserver;
 import io.peerlink.server.raft.RouterStatus.Member;
 import io.peerlink.server.raft.Stubs;
 import io.peerlink.statemachine.Formats;
@@ -155,7 +155,7 @@ final class CheckpointTransferTest {
                 config,
                 DataDirectory.open(config.dataDir(), config.clusterId(), id, join),
                 Stubs.of(
-                        RaftListener.class,
+                        RaftObserver.class,
                         Map.of(
                                 "onApplied", none -> true,
                                 "onLeaderReady", none -> true,

@@ -8,7 +8,7 @@ import io.peerlink.server.config.ConfigLoader;
 import io.peerlink.server.config.ServerConfig;
 import io.peerlink.server.identity.DataDirectory;
 import io.peerlink.server.raft.FatalFault;
-import io.peerlink.server.raft.RaftListener;
+import io.peerlink.server.raft.RaftObserver;
 import io.peerlink.server.raft.Stubs;
 import io.peerlink.server.raft.transport.RaftMembers;
 import java.io.IOException;
@@ -101,7 +101,7 @@ final class LogTruncationTest {
     }
 
     private RaftNode follower() throws IOException {
-        RaftListener listener = Stubs.of(RaftListener.class, Map.of("onLeaderKnown", none -> true));
+        RaftObserver listener = Stubs.of(RaftObserver.class, Map.of("onLeaderKnown", none -> true));
         return new RaftNode(
                 config,
                 DataDirectory.open(config.dataDir(), config.clusterId(), config.routerId(), false),

@@ -6,7 +6,7 @@ import com.google.protobuf.ByteString;
 import io.peerlink.log.v1.Batch;
 import io.peerlink.log.v1.Command;
 import io.peerlink.log.v1.RegisterPeer;
-import io.peerlink.server.raft.RaftListener;
+import io.peerlink.server.raft.RaftObserver;
 import io.peerlink.server.raft.Stubs;
 import io.peerlink.server.raft.node.InFlightBatches;
 import io.peerlink.server.raft.node.ReplicatedStateMachine;
@@ -58,7 +58,7 @@ final class ReceivedCheckpointTest {
     }
 
     private ReplicatedStateMachine machine() {
-        RaftListener ignored = new RaftListener() {
+        RaftObserver ignored = new RaftObserver() {
             @Override
             public void onApplied(List<Effect> effects) {}
 

@@ -15,7 +15,7 @@ import io.peerlink.statemachine.state.InboxRows;
 import io.peerlink.statemachine.state.Interval;
 import io.peerlink.statemachine.state.Marks;
 import io.peerlink.statemachine.state.OpenInbox;
-import io.peerlink.statemachine.state.ScheduledTask;
+import io.peerlink.statemachine.state.DueTask;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -98,14 +98,14 @@ public final class LeaveGroupApplier {
         long passed = Math.max(member.getAfterSequence(), Marks.DELIVERED.watermark(state.transaction(), group, peer));
         if (passed < last && state.nameKind(group) != NameKind.QUEUE) {
             long before = Math.max(inbox.confirmed(), member.getAfterInboxSequence());
-            ScheduledTask pending = new ScheduledTask(
-                    ScheduledTask.Type.LEAVING, state.clockMs(), group, before + 1, inbox.head(), peer);
+            DueTask pending = new DueTask(
+                    DueTask.Type.LEAVING, state.clockMs(), group, before + 1, inbox.head(), peer);
             entriesLeft = Math.max(0, entriesLeft - endPending(pending, entriesLeft));
         }
     }
 
     /** Continues the work that {@link #end} deferred. */
-    public void resume(ScheduledTask due, RowBudget budget) {
+    public void resume(DueTask due, RowBudget budget) {
         budget.charge(endPending(due, ENTRIES_MAX));
     }
 
@@ -113,7 +113,7 @@ public final class LeaveGroupApplier {
      * Returns true if the previous task has already read the inbox range that this task needs. A peer that left many groups then needs only
      * one inbox read for all of them.
      */
-    public boolean isCached(ScheduledTask due) {
+    public boolean isCached(DueTask due) {
         InboxPart cached = latest;
         return cached != null
                 && cached.peer().equals(due.peer())
@@ -121,7 +121,7 @@ public final class LeaveGroupApplier {
                 && ++cachedTasks < CACHED_TASKS_MAX;
     }
 
-    private Interval part(ScheduledTask due, long entriesMax) {
+    private Interval part(DueTask due, long entriesMax) {
         long first = Math.max(due.number(), state.inboxes().of(due.peer()).confirmed() + 1);
         long last = Math.min(due.upTo(), first + entriesMax - 1);
         if (last < due.upTo()) {
@@ -139,7 +139,7 @@ public final class LeaveGroupApplier {
      * @param entriesMax the maximum number of inbox entries to read now
      * @return the number of entries scanned or of spans read, whichever is higher, because rows are always read whole
      */
-    private long endPending(ScheduledTask due, long entriesMax) {
+    private long endPending(DueTask due, long entriesMax) {
         Interval entries = part(due, entriesMax);
         InboxPart cached = latest;
         long cost = 1;
@@ -158,7 +158,7 @@ public final class LeaveGroupApplier {
         if (entries.last() < due.upTo()) {
             // Queued after the tasks for the other groups, so that one inbox read serves all of them.
             state.taskQueue()
-                    .put(new ScheduledTask(
+                    .put(new DueTask(
                             due.type(), state.clockMs(), due.name(), entries.last() + 1, due.upTo(), due.peer()));
         }
         return cost;

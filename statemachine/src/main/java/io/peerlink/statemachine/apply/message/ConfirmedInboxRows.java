@@ -6,7 +6,7 @@ import io.peerlink.statemachine.Formats;
 import io.peerlink.statemachine.WebhookView;
 import io.peerlink.statemachine.apply.shared.RowBudget;
 import io.peerlink.statemachine.state.EntryState;
-import io.peerlink.statemachine.state.ScheduledTask;
+import io.peerlink.statemachine.state.DueTask;
 import io.peerlink.statemachine.state.Tables;
 import io.peerlink.statemachine.store.KeyCodec;
 import io.peerlink.statemachine.store.Transaction;
@@ -67,13 +67,13 @@ public final class ConfirmedInboxRows {
     void finish() {
         if (firstKey != 0) {
             state.taskQueue()
-                    .put(new ScheduledTask(
-                            ScheduledTask.Type.CONFIRMED_INBOX, state.clockMs(), peer, firstKey, lastKey, ""));
+                    .put(new DueTask(
+                            DueTask.Type.CONFIRMED_INBOX, state.clockMs(), peer, firstKey, lastKey, ""));
         }
     }
 
     /** Deletes the rows that {@link #finish} scheduled. */
-    public static void delete(Transaction transaction, ScheduledTask due, RowBudget budget) {
+    public static void delete(Transaction transaction, DueTask due, RowBudget budget) {
         byte[] first = KeyCodec.numbered(due.name(), due.number());
         if (due.number() == due.upTo()) {
             transaction.delete(Tables.INBOX, first);

@@ -13,7 +13,7 @@ import io.peerlink.statemachine.state.EntryState;
 import io.peerlink.statemachine.state.Interval;
 import io.peerlink.statemachine.state.Marks;
 import io.peerlink.statemachine.state.OpenConversation;
-import io.peerlink.statemachine.state.ScheduledTask;
+import io.peerlink.statemachine.state.DueTask;
 import io.peerlink.statemachine.state.UndeliveredRanges;
 import io.peerlink.statemachine.store.Transaction;
 
@@ -62,8 +62,8 @@ public final class MarkReadApplier {
             if (first <= upTo) {
                 long costLimit = Math.max(1, Math.min(COST_MAX, state.scanBudgetLeft()));
                 sendReceipts(
-                        new ScheduledTask(
-                                ScheduledTask.Type.READING, state.clockMs(), conversation, first, upTo, reader),
+                        new DueTask(
+                                DueTask.Type.READING, state.clockMs(), conversation, first, upTo, reader),
                         (int) costLimit);
             }
             state.chargeScan(1 + rows.takeCost());
@@ -85,7 +85,7 @@ public final class MarkReadApplier {
     }
 
     /** Continues the work that {@link #apply} deferred. */
-    public void resume(ScheduledTask due, RowBudget budget, long reserve) {
+    public void resume(DueTask due, RowBudget budget, long reserve) {
         begin();
         long costLimit = Math.min(COST_MAX, budget.above(reserve));
         budget.charge(sendReceipts(due, (int) Math.max(1, costLimit)));
@@ -96,7 +96,7 @@ public final class MarkReadApplier {
      *
      * @return the cost of the work done
      */
-    private long sendReceipts(ScheduledTask due, int costMax) {
+    private long sendReceipts(DueTask due, int costMax) {
         long[] cost = new long[1];
         // Each membership gets its own receipts, so that no range covers messages sent while the reader was not a
         // member.

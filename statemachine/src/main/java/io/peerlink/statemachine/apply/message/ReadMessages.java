@@ -4,7 +4,7 @@ import io.peerlink.state.v1.MessageRun;
 import io.peerlink.statemachine.state.Entitlements;
 import io.peerlink.statemachine.state.EntryState;
 import io.peerlink.statemachine.state.Interval;
-import io.peerlink.statemachine.state.ScheduledTask;
+import io.peerlink.statemachine.state.DueTask;
 import io.peerlink.statemachine.state.StoredRun;
 import io.peerlink.statemachine.state.UndeliveredRanges;
 import java.util.ArrayList;
@@ -33,7 +33,7 @@ final class ReadMessages {
      * @param due identifies the conversation and the reader
      * @param costMax limits the messages plus KiB read, and the number of ended ranges. The row that reaches the limit is still processed
      */
-    ReadMessages(EntryState state, LatestRow rows, ScheduledTask due, Interval part, int costMax) {
+    ReadMessages(EntryState state, LatestRow rows, DueTask due, Interval part, int costMax) {
         this.conversation = due.name();
         this.reader = due.peer();
         this.costMax = costMax;

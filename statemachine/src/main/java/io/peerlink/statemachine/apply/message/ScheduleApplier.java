@@ -19,7 +19,7 @@ import io.peerlink.statemachine.apply.shared.RowBudget;
 import io.peerlink.statemachine.apply.shared.ScheduleEndings;
 import io.peerlink.statemachine.state.EntryState;
 import io.peerlink.statemachine.state.OpenConversation;
-import io.peerlink.statemachine.state.ScheduledTask;
+import io.peerlink.statemachine.state.DueTask;
 import io.peerlink.statemachine.state.Schedules;
 import io.peerlink.statemachine.state.Tokens;
 import java.util.Objects;
@@ -113,7 +113,7 @@ public final class ScheduleApplier {
     }
 
     /** Sends the message of a schedule that is due, under the permissions and limits that hold now. */
-    public void release(ScheduledTask due, RowBudget budget) {
+    public void release(DueTask due, RowBudget budget) {
         String sender = due.name();
         ScheduleRecord schedule = Objects.requireNonNull(Schedules.find(state.transaction(), sender, due.number()));
         budget.chargeFor(schedule);

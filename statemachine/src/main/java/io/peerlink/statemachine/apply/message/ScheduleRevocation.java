@@ -9,7 +9,7 @@ import io.peerlink.statemachine.Rejection;
 import io.peerlink.statemachine.apply.shared.RowBudget;
 import io.peerlink.statemachine.apply.shared.ScheduleEndings;
 import io.peerlink.statemachine.state.EntryState;
-import io.peerlink.statemachine.state.ScheduledTask;
+import io.peerlink.statemachine.state.DueTask;
 import io.peerlink.statemachine.state.Schedules;
 import io.peerlink.statemachine.state.Tables;
 import io.peerlink.statemachine.store.KeyCodec;
@@ -46,7 +46,7 @@ public final class ScheduleRevocation {
         }
     }
 
-    public void resume(ScheduledTask due, RowBudget budget) {
+    public void resume(DueTask due, RowBudget budget) {
         // A repeated lock leaves two tasks for one row.
         RevocationRecord revocation = find(due.name(), due.number());
         if (revocation != null) {
@@ -91,8 +91,8 @@ public final class ScheduleRevocation {
                                                         .setResumeAt(ByteString.copyFrom(row.key()))
                                                         .build());
                                 state.taskQueue()
-                                        .put(new ScheduledTask(
-                                                ScheduledTask.Type.REVOCATION, state.clockMs(), sender, token));
+                                        .put(new DueTask(
+                                                DueTask.Type.REVOCATION, state.clockMs(), sender, token));
                                 return false;
                             }
                             long id = row.lastNumber();

@@ -12,7 +12,7 @@ import io.peerlink.statemachine.state.EntryState;
 import io.peerlink.statemachine.state.FailureReasons;
 import io.peerlink.statemachine.state.JobRange;
 import io.peerlink.statemachine.state.OpenQueue;
-import io.peerlink.statemachine.state.ScheduledTask;
+import io.peerlink.statemachine.state.DueTask;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -313,6 +313,6 @@ final class JobLease {
     }
 
     private void checkAt(long timeMs) {
-        state.taskQueue().put(new ScheduledTask(ScheduledTask.Type.LEASE, timeMs, queue.name(), id, 0, worker));
+        state.taskQueue().put(new DueTask(DueTask.Type.LEASE, timeMs, queue.name(), id, 0, worker));
     }
 }

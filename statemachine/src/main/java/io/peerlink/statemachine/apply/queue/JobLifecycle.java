@@ -15,7 +15,7 @@ import io.peerlink.statemachine.state.Interval;
 import io.peerlink.statemachine.state.JobRange;
 import io.peerlink.statemachine.state.OpenConversation;
 import io.peerlink.statemachine.state.OpenQueue;
-import io.peerlink.statemachine.state.ScheduledTask;
+import io.peerlink.statemachine.state.DueTask;
 import java.util.OptionalLong;
 
 /**
@@ -187,7 +187,7 @@ public final class JobLifecycle {
     /** Schedules {@link #applyDue} for these jobs. The task is never cancelled, and may find nothing to do. */
     void checkAt(long timeMs, Interval jobs) {
         state.taskQueue()
-                .put(new ScheduledTask(ScheduledTask.Type.JOBS, timeMs, queue.name(), jobs.first(), jobs.last(), ""));
+                .put(new DueTask(DueTask.Type.JOBS, timeMs, queue.name(), jobs.first(), jobs.last(), ""));
     }
 
     private boolean mustEnd(JobRange row) {

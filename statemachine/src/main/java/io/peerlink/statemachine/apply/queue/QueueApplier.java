@@ -22,7 +22,7 @@ import io.peerlink.statemachine.state.FinalStates;
 import io.peerlink.statemachine.state.Interval;
 import io.peerlink.statemachine.state.JobRange;
 import io.peerlink.statemachine.state.OpenQueue;
-import io.peerlink.statemachine.state.ScheduledTask;
+import io.peerlink.statemachine.state.DueTask;
 import org.jspecify.annotations.Nullable;
 
 /** Authorizes and executes queue commands, and runs the queues' timers. */
@@ -174,8 +174,8 @@ public final class QueueApplier {
         if (update.hasBlockOnDead() && state.entry().reached(Formats.VERSION_0_4)) {
             if (now.getBlockOnDead() && !update.getBlockOnDead()) {
                 state.taskQueue()
-                        .put(new ScheduledTask(
-                                ScheduledTask.Type.JOBS, state.clockMs(), queue.name(), 1, Long.MAX_VALUE, DEAD_ONLY));
+                        .put(new DueTask(
+                                DueTask.Type.JOBS, state.clockMs(), queue.name(), 1, Long.MAX_VALUE, DEAD_ONLY));
             }
             queue.blockOnDead(update.getBlockOnDead());
         }
@@ -243,12 +243,12 @@ public final class QueueApplier {
         budget.charge(new JobLease(state, state.queues().of(queue), worker, id).giveBack());
     }
 
-    public void timeOutLease(ScheduledTask task, long nowMs, long servingSinceMs, RowBudget budget) {
+    public void timeOutLease(DueTask task, long nowMs, long servingSinceMs, RowBudget budget) {
         budget.charge(new JobLease(state, state.queues().of(task.name()), task.peer(), task.number())
                 .timeOut(nowMs, servingSinceMs));
     }
 
-    public void checkJobs(ScheduledTask task, RowBudget budget) {
+    public void checkJobs(DueTask task, RowBudget budget) {
         OpenQueue queue = state.queues().find(task.name());
         if (queue == null) {
             // An operator freed the name before the tick that follows the deletion.

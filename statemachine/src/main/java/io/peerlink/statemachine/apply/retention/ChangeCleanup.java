@@ -5,7 +5,7 @@ import io.peerlink.statemachine.apply.shared.RowBudget;
 import io.peerlink.statemachine.state.EntryState;
 import io.peerlink.statemachine.state.Reactions;
 import io.peerlink.statemachine.state.Revisions;
-import io.peerlink.statemachine.state.ScheduledTask;
+import io.peerlink.statemachine.state.DueTask;
 import io.peerlink.statemachine.state.StoredMessage;
 import io.peerlink.statemachine.state.Tables;
 import io.peerlink.statemachine.store.KeyCodec;
@@ -25,7 +25,7 @@ public final class ChangeCleanup {
     }
 
     /** Takes one step on the first changed message of the task's range, and schedules the rest. */
-    public void resume(ScheduledTask due) {
+    public void resume(DueTask due) {
         String conversation = due.name();
         Row<ChangedMessageRecord> row = due.number() > due.upTo()
                 ? null
@@ -55,7 +55,7 @@ public final class ChangeCleanup {
         continueAt(due, sequence + 1, "");
     }
 
-    private void continueAt(ScheduledTask due, long sequence, String peer) {
+    private void continueAt(DueTask due, long sequence, String peer) {
         state.taskQueue().put(due.rest(sequence, due.upTo()).after(peer, due.upTo()));
     }
 }

@@ -2,7 +2,7 @@ package io.peerlink.statemachine.apply.retention;
 
 import io.peerlink.statemachine.state.Entitlements;
 import io.peerlink.statemachine.state.Interval;
-import io.peerlink.statemachine.state.ScheduledTask;
+import io.peerlink.statemachine.state.DueTask;
 import io.peerlink.statemachine.state.StoredRun;
 import io.peerlink.statemachine.state.UndeliveredRanges;
 import io.peerlink.statemachine.store.Rows;
@@ -23,7 +23,7 @@ final class ExpiringMessages {
      * @param due identifies the run and the earliest expiry time to process
      * @param upToMs the latest expiry time to process
      */
-    ExpiringMessages(ScheduledTask due, StoredRun run, long upToMs) {
+    ExpiringMessages(DueTask due, StoredRun run, long upToMs) {
         this.conversation = due.name();
         List<Part> found = new ArrayList<>();
         int expiring = 0;

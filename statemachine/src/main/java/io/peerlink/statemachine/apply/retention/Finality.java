@@ -3,7 +3,7 @@ package io.peerlink.statemachine.apply.retention;
 import io.peerlink.statemachine.state.Entitlements;
 import io.peerlink.statemachine.state.Interval;
 import io.peerlink.statemachine.state.Marks;
-import io.peerlink.statemachine.state.ScheduledTask;
+import io.peerlink.statemachine.state.DueTask;
 import io.peerlink.statemachine.state.StoredRun;
 import io.peerlink.statemachine.state.UndeliveredRanges;
 import io.peerlink.statemachine.store.Transaction;
@@ -15,13 +15,13 @@ import java.util.List;
  */
 final class Finality {
     private final Transaction transaction;
-    private final ScheduledTask due;
+    private final DueTask due;
     private final StoredRun run;
     private long sinceMs;
     private long rowsRead;
 
     /** @param due identifies the run */
-    Finality(Transaction transaction, ScheduledTask due, StoredRun run) {
+    Finality(Transaction transaction, DueTask due, StoredRun run) {
         this.transaction = transaction;
         this.due = due;
         this.run = run;

@@ -8,7 +8,7 @@ import io.peerlink.statemachine.state.JobRange;
 import io.peerlink.statemachine.state.OpenQueue;
 import io.peerlink.statemachine.state.Participants;
 import io.peerlink.statemachine.state.Participants.Participant;
-import io.peerlink.statemachine.state.ScheduledTask;
+import io.peerlink.statemachine.state.DueTask;
 import io.peerlink.statemachine.state.StoredRun;
 import io.peerlink.statemachine.state.Tables;
 import io.peerlink.statemachine.store.KeyCodec;
@@ -36,7 +36,7 @@ public final class HistoryTrimming {
     }
 
     /** @param retainedMs a run that became final at or before this time is deleted */
-    public void trim(ScheduledTask due, long retainedMs) {
+    public void trim(DueTask due, long retainedMs) {
         if (due.upTo() != 0) {
             pruner.resume(due);
             return;
@@ -49,7 +49,7 @@ public final class HistoryTrimming {
         budget.chargeFor(row);
         StoredRun run = new StoredRun(row);
         OpenQueue queue = state.entry().reached(Formats.QUEUES_AND_CHAT) ? state.queues().find(due.name()) : null;
-        ScheduledTask next = queue == null ? nextCheck(due, run, retainedMs) : trimJobs(queue, due, run, retainedMs);
+        DueTask next = queue == null ? nextCheck(due, run, retainedMs) : trimJobs(queue, due, run, retainedMs);
         if (next != null) {
             state.taskQueue().put(next);
             return;
@@ -59,7 +59,7 @@ public final class HistoryTrimming {
     }
 
     /** Deletes the rows of a run's jobs if all have been finished for the retention time, or else returns the follow-up task. */
-    private @Nullable ScheduledTask trimJobs(OpenQueue queue, ScheduledTask due, StoredRun run, long retainedMs) {
+    private @Nullable DueTask trimJobs(OpenQueue queue, DueTask due, StoredRun run, long retainedMs) {
         long last = due.number() + run.length() - 1;
         List<JobRange> rows = new ArrayList<>();
         long finalAtMs = 0;
@@ -74,7 +74,7 @@ public final class HistoryTrimming {
         }
         budget.charge(rows.size());
         if (finalAtMs > retainedMs) {
-            return new ScheduledTask(ScheduledTask.Type.RETENTION, finalAtMs, due.name(), due.number());
+            return new DueTask(DueTask.Type.RETENTION, finalAtMs, due.name(), due.number());
         }
         rows.forEach(queue::delete);
         return null;
@@ -84,7 +84,7 @@ public final class HistoryTrimming {
      * Checks for which recipients the run is final, and returns the follow-up task, if one is needed. That task resumes
      * after those recipients, because finality is permanent; its time records when the run became final for them.
      */
-    private @Nullable ScheduledTask nextCheck(ScheduledTask due, StoredRun run, long retainedMs) {
+    private @Nullable DueTask nextCheck(DueTask due, StoredRun run, long retainedMs) {
         Interval whole = new Interval(due.number(), due.number() + run.length() - 1);
         Participants participants = recipients.of(due);
         Finality finality = new Finality(state.transaction(), due, run);
@@ -108,7 +108,7 @@ public final class HistoryTrimming {
             finalAtMs = Math.max(state.clockMs(), retainedMs + 1);
         }
         return finalAtMs > retainedMs || participants.hasMoreAfter(done)
-                ? new ScheduledTask(ScheduledTask.Type.RETENTION, finalAtMs, due.name(), due.number(), 0, done)
+                ? new DueTask(DueTask.Type.RETENTION, finalAtMs, due.name(), due.number(), 0, done)
                 : null;
     }
 }

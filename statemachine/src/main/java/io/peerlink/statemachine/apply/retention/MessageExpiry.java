@@ -8,7 +8,7 @@ import io.peerlink.statemachine.state.Interval;
 import io.peerlink.statemachine.state.Marks;
 import io.peerlink.statemachine.state.Participants;
 import io.peerlink.statemachine.state.Participants.Participant;
-import io.peerlink.statemachine.state.ScheduledTask;
+import io.peerlink.statemachine.state.DueTask;
 import io.peerlink.statemachine.state.StoredRun;
 import io.peerlink.statemachine.state.Tables;
 import io.peerlink.statemachine.state.UndeliveredRanges;
@@ -35,22 +35,22 @@ public final class MessageExpiry {
         this.budget = budget;
     }
 
-    public void expire(ScheduledTask due) {
+    public void expire(DueTask due) {
         StoredRun run = run(due);
         if (run == null) {
             // The run was trimmed, so it was already final for every recipient.
             return;
         }
         long upToMs = Math.max(due.timeMs(), Math.min(due.upTo(), state.clockMs()));
-        if (due.upTo() == ScheduledTask.UNBOUNDED) {
+        if (due.upTo() == DueTask.UNBOUNDED) {
             run.expiryAfter(upToMs)
                     .ifPresent(next -> state.taskQueue()
-                            .put(new ScheduledTask(
-                                    ScheduledTask.Type.EXPIRY,
+                            .put(new DueTask(
+                                    DueTask.Type.EXPIRY,
                                     next,
                                     due.name(),
                                     due.number(),
-                                    ScheduledTask.UNBOUNDED,
+                                    DueTask.UNBOUNDED,
                                     "")));
         }
         ExpiringMessages messages = new ExpiringMessages(due, run, upToMs);
@@ -72,7 +72,7 @@ public final class MessageExpiry {
         budget.charge(rows + run.spanCount() / SPANS_PER_ROW);
     }
 
-    private @Nullable StoredRun run(ScheduledTask due) {
+    private @Nullable StoredRun run(DueTask due) {
         byte[] key = KeyCodec.numbered(due.name(), due.number());
         if (!Arrays.equals(key, latestKey)) {
             var row = state.transaction().get(Tables.MESSAGES, key);

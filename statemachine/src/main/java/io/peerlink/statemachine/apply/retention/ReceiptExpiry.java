@@ -6,7 +6,7 @@ import io.peerlink.statemachine.apply.shared.RowBudget;
 import io.peerlink.statemachine.state.EntryState;
 import io.peerlink.statemachine.state.InboxRows;
 import io.peerlink.statemachine.state.OpenInbox;
-import io.peerlink.statemachine.state.ScheduledTask;
+import io.peerlink.statemachine.state.DueTask;
 import java.time.Duration;
 
 /**
@@ -38,7 +38,7 @@ public final class ReceiptExpiry {
         this.cutoffMs = cutoffMs;
     }
 
-    public void expire(ScheduledTask task) {
+    public void expire(DueTask task) {
         OpenInbox inbox = state.inboxes().of(task.name());
         state.inboxes().seal(inbox);
         long before = inbox.confirmed();
@@ -53,7 +53,7 @@ public final class ReceiptExpiry {
         long nextMs = blocked
                 ? Math.min(state.clockMs(), cutoffMs + BLOCKED_RETRY_MS_MAX)
                 : Math.max(nextReceiptMs, cutoffMs);
-        state.taskQueue().put(new ScheduledTask(task.type(), nextMs, task.name(), 0));
+        state.taskQueue().put(new DueTask(task.type(), nextMs, task.name(), 0));
     }
 
     /** Finds the last entry up to {@code last} that precedes every receipt that has not expired. */

@@ -4,7 +4,7 @@ import io.peerlink.statemachine.Conversations;
 import io.peerlink.statemachine.apply.shared.RowBudget;
 import io.peerlink.statemachine.state.EntryState;
 import io.peerlink.statemachine.state.Participants;
-import io.peerlink.statemachine.state.ScheduledTask;
+import io.peerlink.statemachine.state.DueTask;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -35,7 +35,7 @@ public final class RecipientPager {
     }
 
     /** Returns the next page of participants that the task has not visited. */
-    Participants of(ScheduledTask task) {
+    Participants of(DueTask task) {
 
         if (Conversations.isDirect(task.name())) {
             return Participants.page(state.transaction(), task.name(), task.peer(), MEMBERSHIPS_MAX);

@@ -9,7 +9,7 @@ import io.peerlink.statemachine.state.OpenConversation;
 import io.peerlink.statemachine.state.Participants;
 import io.peerlink.statemachine.state.Participants.Participant;
 import io.peerlink.statemachine.state.PruneProgress;
-import io.peerlink.statemachine.state.ScheduledTask;
+import io.peerlink.statemachine.state.DueTask;
 import io.peerlink.statemachine.state.Tables;
 import io.peerlink.statemachine.state.UndeliveredRanges;
 import io.peerlink.statemachine.store.KeyCodec;
@@ -46,15 +46,15 @@ final class WatermarkPruner {
      * @param last the run's last sequence
      * @param retainedMs the cutoff time of due retention tasks
      */
-    void begin(ScheduledTask run, long last, long retainedMs) {
+    void begin(DueTask run, long last, long retainedMs) {
         OpenConversation conversation = state.messages().of(run.name());
         if (conversation.firstSequence() != run.number()) {
             return;
         }
         boolean inProgress = conversation.forgottenBelow() < conversation.firstSequence();
         conversation.trimmedBelow(oldest(conversation, last + 1));
-        ScheduledTask work =
-                new ScheduledTask(ScheduledTask.Type.RETENTION, retainedMs, run.name(), run.number(), last, "");
+        DueTask work =
+                new DueTask(DueTask.Type.RETENTION, retainedMs, run.name(), run.number(), last, "");
         if (!inProgress && Conversations.isDirect(run.name())) {
             resume(work);
         } else if (!inProgress) {
@@ -65,7 +65,7 @@ final class WatermarkPruner {
     }
 
     /** Prunes the next page of participants. */
-    void resume(ScheduledTask task) {
+    void resume(DueTask task) {
         OpenConversation conversation = state.messages().of(task.name());
         // If one peer reached the row limit, the pass stops at that sequence for all later peers too.
         long upTo = task.peer().isEmpty() ? conversation.firstSequence() - 1 : task.upTo();

@@ -14,7 +14,7 @@ import io.peerlink.statemachine.apply.shared.RowBudget;
 import io.peerlink.statemachine.state.Directory;
 import io.peerlink.statemachine.state.EntryState;
 import io.peerlink.statemachine.state.FailureReasons;
-import io.peerlink.statemachine.state.ScheduledTask;
+import io.peerlink.statemachine.state.DueTask;
 import io.peerlink.statemachine.state.Tables;
 import io.peerlink.statemachine.store.KeyCodec;
 import java.util.Objects;
@@ -86,10 +86,10 @@ public final class ErasureApplier {
     }
 
     /** Takes the next step of an erasure, and schedules the one after it. */
-    public void resume(ScheduledTask due, RowBudget budget) {
+    public void resume(DueTask due, RowBudget budget) {
         String peer = due.name();
-        if (ScheduledTask.exists(state.transaction(), ScheduledTask.Type.LISTING)
-                || ScheduledTask.exists(state.transaction(), ScheduledTask.Type.INDEXING)) {
+        if (DueTask.exists(state.transaction(), DueTask.Type.LISTING)
+                || DueTask.exists(state.transaction(), DueTask.Type.INDEXING)) {
             // The erasure finds conversations through indexes, which are incomplete until these migrations end.
             continueAt(state.clockMs() + MIGRATION_RETRY_MS, peer);
             return;
@@ -167,15 +167,15 @@ public final class ErasureApplier {
 
     private void schedulePurge(String peer, ErasureRecord.Builder erasure) {
         state.taskQueue()
-                .put(new ScheduledTask(
-                        erasure.getPurgeNow() ? ScheduledTask.Type.URGENT_PURGE : ScheduledTask.Type.PURGE,
+                .put(new DueTask(
+                        erasure.getPurgeNow() ? DueTask.Type.URGENT_PURGE : DueTask.Type.PURGE,
                         state.clockMs() + SETTLE_MS,
                         peer,
                         erasure.getDeletedIndex()));
     }
 
     private void continueAt(long timeMs, String peer) {
-        state.taskQueue().put(new ScheduledTask(ScheduledTask.Type.ERASURE, timeMs, peer, 0));
+        state.taskQueue().put(new DueTask(DueTask.Type.ERASURE, timeMs, peer, 0));
     }
 
     private void store(String peer, ErasureRecord.Builder erasure) {

@@ -18,7 +18,7 @@ import io.peerlink.server.edge.relay.LeaderTracker.Tenure;
 import io.peerlink.server.edge.relay.RelayContext;
 import io.peerlink.server.edge.session.LeaderGate;
 import io.peerlink.server.edge.session.Placement;
-import io.peerlink.server.edge.session.SessionListener;
+import io.peerlink.server.edge.session.SessionCallbacks;
 import io.peerlink.server.edge.session.SessionTransport;
 import io.peerlink.server.raft.LogUnavailableException;
 import io.peerlink.server.raft.tunnel.Tunnel;
@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
  * that frame, so it can choose again without the client noticing. Afterwards it passes frames in both directions; the
  * handshake, deduplication, credit and pings stay end to end. All state is confined to the transport's executor.
  */
-final class RelayedSession implements SessionListener {
+final class RelayedSession implements SessionCallbacks {
 
     /** For this long after an election, clients that were attached directly are redirected to the new leader. */
     private static final Duration REDIRECT_PERIOD = Duration.ofSeconds(5);
@@ -56,7 +56,7 @@ final class RelayedSession implements SessionListener {
     private final Runnable onDecided = () -> post(this::route);
 
     private @Nullable ClientFrame first;
-    private @Nullable SessionListener local;
+    private @Nullable SessionCallbacks local;
     private @Nullable Link link;
     private boolean waitedForElection;
     private boolean ended;

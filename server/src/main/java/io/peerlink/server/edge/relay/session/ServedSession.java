@@ -13,7 +13,7 @@ import io.peerlink.server.edge.protocol.Names;
 import io.peerlink.server.edge.relay.CreditWindow;
 import io.peerlink.server.edge.relay.Envelopes;
 import io.peerlink.server.edge.relay.Served;
-import io.peerlink.server.edge.session.SessionListener;
+import io.peerlink.server.edge.session.SessionCallbacks;
 import io.peerlink.server.edge.session.SessionTransport;
 import io.peerlink.server.raft.tunnel.Tunnel;
 import java.net.SocketAddress;
@@ -42,7 +42,7 @@ final class ServedSession implements Served, SessionTransport {
 
     private volatile String name = "";
     private volatile Optional<String> peer = Optional.empty();
-    private @Nullable SessionListener session;
+    private @Nullable SessionCallbacks session;
 
     /** Starts at -1, because the first frame arrives with the tunnel and uses no credit. */
     private int requested = -1;
@@ -95,7 +95,7 @@ final class ServedSession implements Served, SessionTransport {
     }
 
     private void deliver() {
-        SessionListener listener = Objects.requireNonNull(session);
+        SessionCallbacks listener = Objects.requireNonNull(session);
         while (requested > 0 && !frames.isEmpty()) {
             requested--;
             ByteString frame = frames.remove();

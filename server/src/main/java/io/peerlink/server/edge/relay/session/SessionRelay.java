@@ -10,7 +10,7 @@ import io.peerlink.server.edge.relay.RelayApi;
 import io.peerlink.server.edge.relay.RelayContext;
 import io.peerlink.server.edge.relay.RelayEndpoint;
 import io.peerlink.server.edge.relay.Served;
-import io.peerlink.server.edge.session.SessionListener;
+import io.peerlink.server.edge.session.SessionCallbacks;
 import io.peerlink.server.edge.session.SessionTransport;
 import io.peerlink.server.raft.tunnel.Tunnel;
 import java.util.Set;
@@ -39,7 +39,7 @@ public final class SessionRelay implements ClientApi, RelayEndpoint.Sessions {
     }
 
     @Override
-    public SessionListener openSession(SessionTransport transport) {
+    public SessionCallbacks openSession(SessionTransport transport) {
         return RelayedSession.isLocal(relay.leadership())
                 ? api.openSession(transport)
                 : new RelayedSession(relay, transport, relayed);

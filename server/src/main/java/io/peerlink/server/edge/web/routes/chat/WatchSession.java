@@ -12,7 +12,7 @@ import io.peerlink.protocol.v1.RouterFrame;
 import io.peerlink.protocol.v1.Signal;
 import io.peerlink.protocol.v1.Watch;
 import io.peerlink.server.edge.protocol.ErrorMapper;
-import io.peerlink.server.edge.session.SessionListener;
+import io.peerlink.server.edge.session.SessionCallbacks;
 import io.peerlink.server.edge.session.SessionTransport;
 import io.peerlink.server.edge.web.http.Exchange;
 import io.vertx.core.Future;
@@ -53,7 +53,7 @@ final class WatchSession implements SessionTransport {
     private final Observer observer;
     private final AtomicLong unsentBytes = new AtomicLong();
     private final Queue<ClientFrame> outgoing = new ArrayDeque<>();
-    private final SessionListener listener;
+    private final SessionCallbacks listener;
     private long incarnation;
     private int requested;
     private boolean detached;

@@ -15,7 +15,7 @@ import io.peerlink.server.edge.WebObserver;
 import io.peerlink.server.edge.WebObserver.StreamKind;
 import io.peerlink.server.edge.limits.KeyedRateLimiter;
 import io.peerlink.server.edge.protocol.ErrorMapper;
-import io.peerlink.server.edge.session.SessionListener;
+import io.peerlink.server.edge.session.SessionCallbacks;
 import io.peerlink.server.edge.session.SessionTransport;
 import io.peerlink.server.edge.web.http.Exchange;
 import io.peerlink.server.edge.web.http.Problem;
@@ -69,7 +69,7 @@ public final class WebSocketSession implements SessionTransport {
     private final Optional<Bucket> controlFrames;
     private final AtomicLong unsentBytes = new AtomicLong();
     private final Queue<ByteString> messages = new ArrayDeque<>();
-    private final SessionListener listener;
+    private final SessionCallbacks listener;
     private ByteString partial = ByteString.EMPTY;
     private int requested;
     private String name = "";

@@ -5,10 +5,10 @@ import io.peerlink.statemachine.store.KeyCodec;
 import io.peerlink.statemachine.store.Rows;
 
 /** The hold that a restore can start. While it lasts, no schedule is released and every webhook counts as paused. Stateless. */
-public final class Hold {
+public final class RestoreHold {
     private static final byte[] KEY = KeyCodec.name("hold");
 
-    private Hold() {}
+    private RestoreHold() {}
 
     public static boolean isOn(Rows rows) {
         return rows.get(Tables.HOLD, KEY) != null;

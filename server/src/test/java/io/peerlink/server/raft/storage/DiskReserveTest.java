@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
-final class DiskFloorTest {
+final class DiskReserveTest {
     private static final long MIB = 1 << 20;
 
     private static long floor(long configured, long tables) {
-        DiskFloor floor = new DiskFloor(configured);
+        DiskReserve floor = new DiskReserve(configured);
         floor.setTableBytes(tables);
         return floor.bytes();
     }

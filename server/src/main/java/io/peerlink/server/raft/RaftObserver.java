@@ -7,7 +7,7 @@ import java.util.List;
  * Receives events from the Raft node. Ratis calls it on its own threads, sometimes while holding locks. Implementations must only signal
  * other threads, and never block, submit commands or write to streams.
  */
-public interface RaftListener {
+public interface RaftObserver {
     /** Called on the apply thread of leaders and followers after an entry was applied. On a leader, the tables already contain it. */
     void onApplied(List<Effect> effects);
 

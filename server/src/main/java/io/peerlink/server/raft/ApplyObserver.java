@@ -5,7 +5,7 @@ import io.peerlink.statemachine.Outcome;
 import java.util.List;
 
 /** Observes this router's replica, whatever its role. The apply thread calls it, so it must not block. */
-public interface ApplyListener {
+public interface ApplyObserver {
     /** Called when an entry's outcomes are final, which is usually before the tables show it. */
     default void onDecided(List<Outcome> outcomes) {}
 

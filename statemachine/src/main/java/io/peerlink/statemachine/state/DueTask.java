@@ -19,7 +19,7 @@ import java.util.OptionalLong;
  * @param peer the reader; or the peer that left group {@code name}, in which case both numbers refer to its inbox; or, for a task that
  *     visits a whole conversation, the position of the last {@link Participants.Participant} visited; or empty
  */
-public record ScheduledTask(Type type, long timeMs, String name, long number, long upTo, String peer) {
+public record DueTask(Type type, long timeMs, String name, long number, long upTo, String peer) {
     /** The {@code upTo} value of an expiry task that schedules the next expiry of the same run. */
     public static final long UNBOUNDED = Long.MAX_VALUE;
 
@@ -80,22 +80,22 @@ public record ScheduledTask(Type type, long timeMs, String name, long number, lo
         }
     }
 
-    public ScheduledTask(Type type, long timeMs, String name, long number) {
+    public DueTask(Type type, long timeMs, String name, long number) {
         this(type, timeMs, name, number, 0, "");
     }
 
     /** Returns the follow-up task for the remaining range. */
-    public ScheduledTask rest(long from, long to) {
-        return new ScheduledTask(type, timeMs, name, from, to, peer);
+    public DueTask rest(long from, long to) {
+        return new DueTask(type, timeMs, name, from, to, peer);
     }
 
     /** Returns the follow-up task for the participants after this position. */
-    public ScheduledTask after(String position, long to) {
-        return new ScheduledTask(type, timeMs, name, number, to, position);
+    public DueTask after(String position, long to) {
+        return new DueTask(type, timeMs, name, number, to, position);
     }
 
-    static ScheduledTask group(Type type, long timeMs, long index) {
-        return new ScheduledTask(type, timeMs, "", index);
+    static DueTask group(Type type, long timeMs, long index) {
+        return new DueTask(type, timeMs, "", index);
     }
 
     boolean isGroup() {
@@ -128,8 +128,8 @@ public record ScheduledTask(Type type, long timeMs, String name, long number, lo
         return KeyCodec.append(firstKey(type), timeMs + 1);
     }
 
-    static ScheduledTask at(Type type, byte[] key) {
-        return new ScheduledTask(
+    static DueTask at(Type type, byte[] key) {
+        return new DueTask(
                 type, KeyCodec.number(key, TIME_AT), KeyCodec.nameAt(key, NAME_AT), KeyCodec.lastNumber(key));
     }
 

@@ -5,8 +5,8 @@ import java.util.Optional;
 import java.util.concurrent.Executor;
 
 /** Receives the result of one command exactly once, on its {@link #executor}. It must not block. */
-public interface OutcomeListener {
-    /** Runs the listener on the calling thread. */
+public interface OutcomeCallback {
+    /** Runs the callback on the calling thread. */
     Executor DIRECT = Runnable::run;
 
     /**

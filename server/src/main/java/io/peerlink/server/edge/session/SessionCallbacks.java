@@ -6,7 +6,7 @@ import io.peerlink.protocol.v1.ClientFrame;
  * Receives the events of one {@link SessionTransport}. The adapter calls these methods one at a time on the
  * transport's executor. None of them blocks.
  */
-public interface SessionListener {
+public interface SessionCallbacks {
     /** Handles the frame that {@link SessionTransport#requestNext} asked for. */
     void onFrame(ClientFrame frame);
 
