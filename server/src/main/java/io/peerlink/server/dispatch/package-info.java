@@ -1,4 +1,4 @@
-/** Pushes inboxes to online peers, and proposes the leader's periodic tick. */
+/** Pushes inboxes to online peers, and wakes the workers that wait for jobs. */
 @NullMarked
 package io.peerlink.server.dispatch;
 

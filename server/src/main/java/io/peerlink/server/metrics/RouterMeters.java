@@ -9,7 +9,7 @@ import io.peerlink.server.backup.ScheduledBackups;
 import io.peerlink.server.config.OperatorList;
 import io.peerlink.server.config.ServerConfig;
 import io.peerlink.server.dispatch.Dispatcher;
-import io.peerlink.server.dispatch.Sweeper;
+import io.peerlink.server.housekeeping.Sweeper;
 import io.peerlink.server.edge.EdgeObserver;
 import io.peerlink.server.edge.WebObserver;
 import io.peerlink.server.edge.admin.RouterLoad;

@@ -6,7 +6,7 @@ import io.peerlink.server.LeaderDuties;
 import io.peerlink.server.ServingDuties;
 import io.peerlink.server.config.ServerConfig;
 import io.peerlink.server.dispatch.Dispatcher;
-import io.peerlink.server.dispatch.Ticker;
+import io.peerlink.server.housekeeping.Ticker;
 import io.peerlink.server.edge.api.LocalApi;
 import io.peerlink.server.edge.auth.ApiTokens;
 import io.peerlink.server.edge.auth.JwtIssuers;

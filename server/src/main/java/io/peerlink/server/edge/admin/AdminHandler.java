@@ -27,7 +27,7 @@ import io.peerlink.server.config.ServerConfig.Operator;
 import io.peerlink.server.edge.protocol.AccessChanges;
 import io.peerlink.server.edge.protocol.ErrorMapper;
 import io.peerlink.server.edge.protocol.RouterException;
-import io.peerlink.server.edge.session.UnaryAdmission;
+import io.peerlink.server.edge.unary.UnaryAdmission;
 import io.peerlink.server.raft.MembershipOutcome;
 import java.io.IOException;
 import java.io.UncheckedIOException;

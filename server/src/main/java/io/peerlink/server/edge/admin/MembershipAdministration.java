@@ -10,7 +10,7 @@ import io.peerlink.server.cluster.RouterIdentityVerifier;
 import io.peerlink.server.config.ServerConfig;
 import io.peerlink.server.edge.protocol.ErrorMapper;
 import io.peerlink.server.edge.protocol.RouterException;
-import io.peerlink.server.edge.session.UnaryAdmission;
+import io.peerlink.server.edge.unary.UnaryAdmission;
 import io.peerlink.server.format.ClusterFormat;
 import io.peerlink.server.identity.RaftIds;
 import io.peerlink.server.raft.MembershipChange;

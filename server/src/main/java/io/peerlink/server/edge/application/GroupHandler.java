@@ -14,7 +14,7 @@ import io.peerlink.server.edge.protocol.ErrorMapper;
 import io.peerlink.server.edge.protocol.Names;
 import io.peerlink.server.edge.protocol.RouterException;
 import io.peerlink.server.edge.query.Pages;
-import io.peerlink.server.edge.session.WritePath;
+import io.peerlink.server.edge.unary.WritePath;
 import io.peerlink.server.raft.LinearizableReads;
 import io.peerlink.statemachine.GroupView;
 import io.peerlink.statemachine.Outcome;

@@ -6,7 +6,7 @@ import io.peerlink.server.config.ServerConfig;
 import io.peerlink.server.edge.auth.Principal;
 import io.peerlink.server.edge.protocol.ErrorMapper;
 import io.peerlink.server.edge.protocol.RouterException;
-import io.peerlink.server.edge.session.WritePath;
+import io.peerlink.server.edge.unary.WritePath;
 import io.peerlink.server.submit.CommandBatcher;
 import io.peerlink.statemachine.Rejection;
 import java.util.Optional;

@@ -11,7 +11,7 @@ import io.peerlink.protocol.v1.SetReactionResponse;
 import io.peerlink.server.edge.auth.Principal;
 import io.peerlink.server.edge.protocol.ChatMapper;
 import io.peerlink.server.edge.protocol.CommandFuture;
-import io.peerlink.server.edge.session.WritePath;
+import io.peerlink.server.edge.unary.WritePath;
 import io.peerlink.statemachine.Outcome;
 import java.util.concurrent.CompletableFuture;
 

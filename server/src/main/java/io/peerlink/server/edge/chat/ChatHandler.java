@@ -24,7 +24,7 @@ import io.peerlink.server.edge.query.PageCursors;
 import io.peerlink.server.edge.query.Pages;
 import io.peerlink.server.edge.query.PeerQueries;
 import io.peerlink.server.edge.query.TimelineQueries;
-import io.peerlink.server.edge.session.UnaryAdmission;
+import io.peerlink.server.edge.unary.UnaryAdmission;
 import io.peerlink.server.edge.signal.Signals;
 import io.peerlink.statemachine.ChatView;
 import io.peerlink.statemachine.Conversations;

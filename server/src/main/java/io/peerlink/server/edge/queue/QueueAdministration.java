@@ -14,7 +14,7 @@ import io.peerlink.server.edge.protocol.CommandFuture;
 import io.peerlink.server.edge.protocol.ErrorMapper;
 import io.peerlink.server.edge.protocol.QueueMapper;
 import io.peerlink.server.edge.protocol.RouterException;
-import io.peerlink.server.edge.session.WritePath;
+import io.peerlink.server.edge.unary.WritePath;
 import io.peerlink.server.raft.LinearizableReads;
 import io.peerlink.server.submit.CommandBatcher;
 import io.peerlink.statemachine.Formats;

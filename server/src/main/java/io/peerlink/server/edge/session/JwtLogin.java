@@ -1,5 +1,7 @@
 package io.peerlink.server.edge.session;
 
+import io.peerlink.server.edge.unary.WritePath;
+import io.peerlink.server.edge.unary.UnaryAdmission;
 import com.google.protobuf.ByteString;
 import io.peerlink.protocol.v1.Error;
 import io.peerlink.protocol.v1.ErrorCode;

@@ -20,7 +20,7 @@ import io.peerlink.server.edge.protocol.RouterException;
 import io.peerlink.server.edge.protocol.WebhookMapper;
 import io.peerlink.server.edge.query.Pages;
 import io.peerlink.server.edge.session.EdgeContext;
-import io.peerlink.server.edge.session.WritePath;
+import io.peerlink.server.edge.unary.WritePath;
 import io.peerlink.server.raft.LinearizableReads;
 import io.peerlink.statemachine.Outcome;
 import io.peerlink.statemachine.Rejection;

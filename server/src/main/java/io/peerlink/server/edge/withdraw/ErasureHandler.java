@@ -14,7 +14,7 @@ import io.peerlink.server.edge.protocol.Names;
 import io.peerlink.server.edge.protocol.WithdrawMapper;
 import io.peerlink.server.edge.protocol.RouterException;
 import io.peerlink.server.edge.session.SessionRegistry;
-import io.peerlink.server.edge.session.WritePath;
+import io.peerlink.server.edge.unary.WritePath;
 import io.peerlink.server.raft.LinearizableReads;
 import io.peerlink.server.submit.CommandBatcher;
 import io.peerlink.statemachine.Effect;

@@ -20,7 +20,7 @@ import io.peerlink.server.edge.protocol.ScheduleMapper;
 import io.peerlink.server.edge.query.PageCursors;
 import io.peerlink.server.edge.query.Pages;
 import io.peerlink.server.edge.query.PeerQueries;
-import io.peerlink.server.edge.session.WritePath;
+import io.peerlink.server.edge.unary.WritePath;
 import io.peerlink.server.edge.signal.Signals;
 import io.peerlink.server.raft.LinearizableReads;
 import io.peerlink.server.submit.CommandBatcher;

@@ -1,5 +1,7 @@
 package io.peerlink.server.edge.session;
 
+import io.peerlink.server.edge.unary.WritePath;
+import io.peerlink.server.edge.unary.UnaryAdmission;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;

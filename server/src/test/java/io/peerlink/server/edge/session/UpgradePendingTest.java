@@ -1,5 +1,7 @@
 package io.peerlink.server.edge.session;
 
+import io.peerlink.server.edge.request.SubmitHandler;
+import io.peerlink.server.edge.account.TokenHandler;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

@@ -1,4 +1,4 @@
-package io.peerlink.server.edge.session;
+package io.peerlink.server.edge.account;
 
 import com.google.protobuf.ByteString;
 import io.peerlink.protocol.v1.ErrorCode;

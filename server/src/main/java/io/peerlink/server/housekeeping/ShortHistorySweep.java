@@ -1,4 +1,4 @@
-package io.peerlink.server.dispatch;
+package io.peerlink.server.housekeeping;
 
 import com.google.protobuf.ByteString;
 import io.peerlink.statemachine.MessageRetention;

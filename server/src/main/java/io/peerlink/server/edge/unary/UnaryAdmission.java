@@ -1,4 +1,4 @@
-package io.peerlink.server.edge.session;
+package io.peerlink.server.edge.unary;
 
 import java.util.function.IntSupplier;
 import io.peerlink.protocol.v1.ErrorCode;
@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class UnaryAdmission {
     /** Registrations share one lane of the log's queue, so that many names cannot crowd out peers. No name has a "~". */
-    static final String REGISTRATIONS = "~registrations";
+    public static final String REGISTRATIONS = "~registrations";
 
     private final ServerConfig.Limits settings;
     private final ClusterFormat clusterFormat;
@@ -96,7 +96,7 @@ public void requireFormat(IntSupplier format) { if (clusterFormat.inForce() < Fo
     }
 
     /** Checks that the log has room for a registration, and charges it to the client's address. */
-    void admitRegistration(@Nullable SocketAddress remote) {
+    public void admitRegistration(@Nullable SocketAddress remote) {
         requireRoom(REGISTRATIONS);
         limits.attaches().admitAddress(remote).ifPresent(exceeded -> {
             observer.attachLimited(exceeded);

@@ -1,4 +1,4 @@
-package io.peerlink.server.dispatch;
+package io.peerlink.server.housekeeping;
 
 import io.peerlink.statemachine.StateView;
 import io.peerlink.statemachine.TrimView;

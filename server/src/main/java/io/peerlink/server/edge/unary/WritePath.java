@@ -1,4 +1,4 @@
-package io.peerlink.server.edge.session;
+package io.peerlink.server.edge.unary;
 
 import io.peerlink.server.edge.protocol.FrameMapper;
 import io.peerlink.server.submit.CommandBatcher;

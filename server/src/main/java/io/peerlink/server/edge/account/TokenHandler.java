@@ -1,5 +1,7 @@
-package io.peerlink.server.edge.session;
+package io.peerlink.server.edge.account;
 
+import io.peerlink.server.edge.unary.WritePath;
+import io.peerlink.server.edge.unary.UnaryAdmission;
 import com.google.protobuf.ByteString;
 import io.peerlink.log.v1.Command;
 import io.peerlink.protocol.v1.CreateTokenRequest;

@@ -1,4 +1,4 @@
-package io.peerlink.server.dispatch;
+package io.peerlink.server.housekeeping;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;

@@ -1,5 +1,7 @@
-package io.peerlink.server.edge.session;
+package io.peerlink.server.edge.request;
 
+import io.peerlink.server.edge.unary.WritePath;
+import io.peerlink.server.edge.unary.UnaryAdmission;
 import io.peerlink.log.v1.Command;
 import io.peerlink.protocol.v1.Error;
 import io.peerlink.protocol.v1.ErrorCode;

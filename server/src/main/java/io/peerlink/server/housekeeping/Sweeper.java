@@ -1,4 +1,4 @@
-package io.peerlink.server.dispatch;
+package io.peerlink.server.housekeeping;
 
 import io.peerlink.log.v1.Command;
 import io.peerlink.log.v1.Trim;
