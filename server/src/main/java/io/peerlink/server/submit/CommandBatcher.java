@@ -83,9 +83,6 @@ public final class CommandBatcher implements AutoCloseable {
     /** Set before the submit thread starts. */
     private Halt halt = (fault, reason, cause) -> {};
 
-    /** A command with its callback. */
-    public record Submission(Command command, OutcomeCallback callback) {}
-
     /**
      * A snapshot of the batcher's load.
      *

@@ -1,6 +1,5 @@
 package io.peerlink.server.submit;
 
-import io.peerlink.server.submit.CommandBatcher.Submission;
 import java.time.InstantSource;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

@@ -13,7 +13,6 @@ import io.peerlink.server.raft.CommandLog;
 import io.peerlink.server.raft.CommandLog.AppendResult;
 import io.peerlink.server.raft.FatalFault;
 import io.peerlink.server.raft.NetworkDelay;
-import io.peerlink.server.submit.CommandBatcher.Submission;
 import io.peerlink.statemachine.Formats;
 import io.peerlink.statemachine.Outcome;
 import java.time.Duration;

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.peerlink.log.v1.AdvanceCursor;
 import io.peerlink.log.v1.Command;
 import io.peerlink.log.v1.SessionRequests;
-import io.peerlink.server.submit.CommandBatcher.Submission;
 import io.peerlink.server.submit.FairQueue.Pending;
 import io.peerlink.statemachine.Outcome;
 import java.time.Instant;

@@ -18,7 +18,7 @@ import io.peerlink.server.edge.protocol.Names;
 import io.peerlink.server.edge.protocol.RouterException;
 import io.peerlink.server.edge.session.SessionRegistry.SessionKey;
 import io.peerlink.server.raft.LogUnavailableException;
-import io.peerlink.server.submit.CommandBatcher.Submission;
+import io.peerlink.server.submit.Submission;
 import io.peerlink.server.submit.OutcomeCallback;
 import io.peerlink.statemachine.Formats;
 import io.peerlink.statemachine.Outcome;
