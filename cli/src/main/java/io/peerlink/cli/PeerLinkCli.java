@@ -1,8 +1,6 @@
 package io.peerlink.cli;
 
-import java.util.ArrayList;
 import io.peerlink.cli.HelpTexts.CommandGroup;
-
 import io.peerlink.cli.command.admin.AdminCommand;
 import io.peerlink.cli.command.admin.ConsoleCommand;
 import io.peerlink.cli.command.admin.OperatorCommand;
@@ -62,6 +60,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
@@ -148,7 +147,8 @@ public final class PeerLinkCli {
                     List.of(TokenCommand.class, RotateKeyCommand.class, ExportCommand.class, EraseCommand.class)),
             new CommandGroup(
                     "Operate a cluster",
-                    withBench(ClusterCommand.class,
+                    withBench(
+                            ClusterCommand.class,
                             AdminCommand.class,
                             OperatorCommand.class,
                             ConsoleCommand.class,
@@ -168,17 +168,17 @@ public final class PeerLinkCli {
     private final CommonOptions options = new CommonOptions();
 
     /** Adds {@code bench} if its module is on the class path, as it is in the distribution. That module depends on this one. */
-private static List<Class<?>> withBench(Class<?>... commands) {
- List<Class<?>> all = new ArrayList<>(List.of(commands));
- try {
-  all.add(Class.forName("io.peerlink.cli.bench.BenchCommand", false, PeerLinkCli.class.getClassLoader()));
-  return all;
- } catch (ClassNotFoundException e) {
-  return all;
- }
-}
+    private static List<Class<?>> withBench(Class<?>... commands) {
+        List<Class<?>> all = new ArrayList<>(List.of(commands));
+        try {
+            all.add(Class.forName("io.peerlink.cli.bench.BenchCommand", false, PeerLinkCli.class.getClassLoader()));
+            return all;
+        } catch (ClassNotFoundException e) {
+            return all;
+        }
+    }
 
-public static void main(String[] args) {
+    public static void main(String[] args) {
         SLF4JBridgeHandler.removeHandlersForRootLogger();
         SLF4JBridgeHandler.install();
         int result = execute(args);

@@ -35,7 +35,8 @@ public final class RequestFormats {
             FieldOptions options = field.getKey().getOptions();
             // An older router refuses an unknown kind of session request by itself.
             boolean exempt = (byRouter ? message instanceof Request : options.getExtension(FormatOptions.routerOnly))
-                    || (options.getExtension(FormatOptions.onlyIfFalse) && field.getValue().equals(true));
+                    || (options.getExtension(FormatOptions.onlyIfFalse)
+                            && field.getValue().equals(true));
             int own = exempt ? 0 : options.getExtension(FormatOptions.logFormat);
             format = Math.max(format, Math.max(own, neededByValue(field.getValue(), byRouter)));
         }
@@ -44,7 +45,10 @@ public final class RequestFormats {
 
     private static int neededByValue(Object value, boolean byRouter) {
         if (value instanceof List<?> values) {
-            return values.stream().mapToInt(each -> neededByValue(each, byRouter)).max().orElse(0);
+            return values.stream()
+                    .mapToInt(each -> neededByValue(each, byRouter))
+                    .max()
+                    .orElse(0);
         }
         if (value instanceof EnumValueDescriptor constant) {
             return constant.getOptions().getExtension(FormatOptions.valueLogFormat);

@@ -13,8 +13,6 @@ import io.peerlink.server.config.Issuer;
 import io.peerlink.server.config.OperatorList;
 import io.peerlink.server.config.ServerConfig;
 import io.peerlink.server.dispatch.Dispatcher;
-import io.peerlink.server.housekeeping.Sweeper;
-import io.peerlink.server.housekeeping.Ticker;
 import io.peerlink.server.edge.admin.ClusterAccess;
 import io.peerlink.server.edge.api.AdapterContext;
 import io.peerlink.server.edge.api.LocalApi;
@@ -41,6 +39,8 @@ import io.peerlink.server.edge.webhook.WebhookSender;
 import io.peerlink.server.format.ClusterFormat;
 import io.peerlink.server.format.ClusterFormatLog;
 import io.peerlink.server.format.FormatRaiser;
+import io.peerlink.server.housekeeping.Sweeper;
+import io.peerlink.server.housekeeping.Ticker;
 import io.peerlink.server.identity.DataDirectory;
 import io.peerlink.server.identity.StartRefusedException;
 import io.peerlink.server.link.LinkThread;
@@ -122,17 +122,29 @@ public final class PeerLinkServer implements AutoCloseable {
 
     private record Part(String name, AutoCloseable closeable) {}
 
-private record Threads(ThreadPoolExecutor work, ThreadPoolExecutor queries, ScheduledThreadPoolExecutor timer) {}
+    private record Threads(ThreadPoolExecutor work, ThreadPoolExecutor queries, ScheduledThreadPoolExecutor timer) {}
 
-/** The path of a command into the log. {@code own} submits the leader's own commands, and {@code batcher} those of the clients. */
-private record Replication(AgreedClock clock, ClusterFormat format, ClusterLog log, CommandBatcher batcher, CommandBatcher own) {}
+    /** The path of a command into the log. {@code own} submits the leader's own commands, and {@code batcher} those of the clients. */
+    private record Replication(
+            AgreedClock clock, ClusterFormat format, ClusterLog log, CommandBatcher batcher, CommandBatcher own) {}
 
-/** The components that work only while this router leads. */
-private record LeaderTasks(FormatRaiser raiser, Ticker ticker, Sweeper sweeper, ReplicaAgreement agreement, PurgeCoordinator purges, WebhookDispatcher webhooks) {}
+    /** The components that work only while this router leads. */
+    private record LeaderTasks(
+            FormatRaiser raiser,
+            Ticker ticker,
+            Sweeper sweeper,
+            ReplicaAgreement agreement,
+            PurgeCoordinator purges,
+            WebhookDispatcher webhooks) {}
 
-/** The components that serve clients. */
-private record Edge(EdgeContext context, AdapterContext adapters, RelayApi relay, SessionRelay api, ServingDuties clients, EdgeServer grpc) {}
-
+    /** The components that serve clients. */
+    private record Edge(
+            EdgeContext context,
+            AdapterContext adapters,
+            RelayApi relay,
+            SessionRelay api,
+            ServingDuties clients,
+            EdgeServer grpc) {}
 
     private PeerLinkServer(ServerConfig config, boolean join, Halt halt, boolean embedded) throws IOException {
         this.halt = halt;
@@ -214,11 +226,24 @@ private record Edge(EdgeContext context, AdapterContext adapters, RelayApi relay
         LeaderTasks tasks = createLeaderTasks(config, replication, threads);
         EdgeContext context = createEdgeContext(config, replication, dispatcher, threads, meters);
         OperatorList operators = OperatorList.of(config);
-        Edge edge = createEdge(context, replication, access(config, replication.log(), meters, operators, tasks.purges(), tasks.webhooks()), meters);
-        Readiness readiness = new Readiness(config.routerId(), raft::status, leadership, replication.log()::reachesMajority, context.freeSpace());
+        Edge edge = createEdge(
+                context,
+                replication,
+                access(config, replication.log(), meters, operators, tasks.purges(), tasks.webhooks()),
+                meters);
+        Readiness readiness = new Readiness(
+                config.routerId(), raft::status, leadership, replication.log()::reachesMajority, context.freeSpace());
         meters.watch(tasks.webhooks());
         meters.watch(leadership, replication.log()::waitingNanos);
-        meters.watch(new RouterMeters.Sources(replication.batcher(), dispatcher, tasks.sweeper(), sessions, readiness, replication.clock(), tls, operators));
+        meters.watch(new RouterMeters.Sources(
+                replication.batcher(),
+                dispatcher,
+                tasks.sweeper(),
+                sessions,
+                readiness,
+                replication.clock(),
+                tls,
+                operators));
         duties.assume(leaderDuties(tasks, edge, replication.clock()));
 
         startReplication(replication);
@@ -245,10 +270,20 @@ private record Edge(EdgeContext context, AdapterContext adapters, RelayApi relay
     }
 
     private Replication createReplication(ServerConfig config, RouterMeters meters) {
-        AgreedClock clock = new AgreedClock(InstantSource.system(), () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()), () -> identityVerifier.clocks(raft.status()));
+        AgreedClock clock = new AgreedClock(
+                InstantSource.system(),
+                () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()),
+                () -> identityVerifier.clocks(raft.status()));
         ClusterFormat format = new ClusterFormat(() -> raft.read(StateView::clusterFormat));
-        CommandLog leaderLog = new ClusterFormatLog(new IssuerRulesLog(epochLog(meters), config.access().issuers()), format);
-        RouterLinks links = new RouterLinks(config, data.owner().raftId(), this::epoch, raft::members, raft.dialer(), part("links", new LinkThread()));
+        CommandLog leaderLog = new ClusterFormatLog(
+                new IssuerRulesLog(epochLog(meters), config.access().issuers()), format);
+        RouterLinks links = new RouterLinks(
+                config,
+                data.owner().raftId(),
+                this::epoch,
+                raft::members,
+                raft.dialer(),
+                part("links", new LinkThread()));
         ClusterLog log = new ClusterLog(config, raft, leaderLog, format, links, clock, random);
         CommandBatcher batcher = part("submit", new CommandBatcher(log, config.raft(), clock));
         part("proposals", log);
@@ -259,7 +294,12 @@ private record Edge(EdgeContext context, AdapterContext adapters, RelayApi relay
 
     private LeaderTasks createLeaderTasks(ServerConfig config, Replication replication, Threads threads) {
         CommandBatcher own = replication.own();
-        PurgeCoordinator.Members members = new PurgeCoordinator.Members(config.routerId(), raft::status, raft::purgedIndex, router -> others.purgedIndex(config.clusterId(), router), RaftNode.SEGMENT_BYTES);
+        PurgeCoordinator.Members members = new PurgeCoordinator.Members(
+                config.routerId(),
+                raft::status,
+                raft::purgedIndex,
+                router -> others.purgedIndex(config.clusterId(), router),
+                RaftNode.SEGMENT_BYTES);
         return new LeaderTasks(
                 new FormatRaiser(replication.format(), own, () -> identityVerifier.supportedFormats(raft.status())),
                 part("tick", new Ticker(own, config)),
@@ -269,16 +309,38 @@ private record Edge(EdgeContext context, AdapterContext adapters, RelayApi relay
                 webhooks(config, own, replication.clock()));
     }
 
-    private EdgeContext createEdgeContext(ServerConfig config, Replication replication, Dispatcher dispatcher, Threads threads, RouterMeters meters) throws IOException {
+    private EdgeContext createEdgeContext(
+            ServerConfig config, Replication replication, Dispatcher dispatcher, Threads threads, RouterMeters meters)
+            throws IOException {
         ClusterLog log = replication.log();
-        return new EdgeContext(config, replication.batcher(), dispatcher, leadership, replication.format(), raft::clientAddresses, sessions,
-                new ClusterSessions(sessions, log.links(), log), new Placement(),
-                new Signals(raft, threads.queries(), replication.clock()::millis, Issuer.isolated(config.access().issuers())),
-                new ApiTokens(log), JwtIssuers.of(config.access().issuers(), log, threads.work()), ClientLimits.of(config, raft),
-                new FreeSpace(config.dataDir(), raft::diskReserveBytes), meters.edge(), threads.work(), threads.queries(), threads.timer(), random);
+        return new EdgeContext(
+                config,
+                replication.batcher(),
+                dispatcher,
+                leadership,
+                replication.format(),
+                raft::clientAddresses,
+                sessions,
+                new ClusterSessions(sessions, log.links(), log),
+                new Placement(),
+                new Signals(
+                        raft,
+                        threads.queries(),
+                        replication.clock()::millis,
+                        Issuer.isolated(config.access().issuers())),
+                new ApiTokens(log),
+                JwtIssuers.of(config.access().issuers(), log, threads.work()),
+                ClientLimits.of(config, raft),
+                new FreeSpace(config.dataDir(), raft::diskReserveBytes),
+                meters.edge(),
+                threads.work(),
+                threads.queries(),
+                threads.timer(),
+                random);
     }
 
-    private Edge createEdge(EdgeContext context, Replication replication, ClusterAccess access, RouterMeters meters) throws IOException {
+    private Edge createEdge(EdgeContext context, Replication replication, ClusterAccess access, RouterMeters meters)
+            throws IOException {
         LocalApi local = new LocalApi(context, access);
         AdapterContext adapters = AdapterContext.of(context);
         RelayApi relay = new RelayApi(context, local, raft, raft.dialer(), meters.relay());
@@ -287,13 +349,24 @@ private record Edge(EdgeContext context, AdapterContext adapters, RelayApi relay
         ServingDuties clients = new ServingDuties(context, replication.log(), local, replication.clock()::isTrusted);
         raft.listen(clients);
         raft.tunnelService().accept(tunnel -> replication.log().links().accept(tunnel, endpoint::accept));
-        return new Edge(context, adapters, relay, api, clients, part("edge", new EdgeServer(adapters, api, relay, tls)));
+        return new Edge(
+                context, adapters, relay, api, clients, part("edge", new EdgeServer(adapters, api, relay, tls)));
     }
 
     private LeaderDuties.Duties leaderDuties(LeaderTasks tasks, Edge edge, AgreedClock clock) {
-        return new LeaderDuties.Duties(leadership, tasks.webhooks()::onApplied, tasks.agreement()::onCompared,
-                List.of(edge.clients()::setLeading, tasks.ticker()::setLeading, tasks.sweeper()::setLeading, tasks.agreement()::setLeading,
-                        edge.grpc()::setServing, tasks.raiser()::setLeading, tasks.purges()::setLeading, tasks.webhooks()::setLeading),
+        return new LeaderDuties.Duties(
+                leadership,
+                tasks.webhooks()::onApplied,
+                tasks.agreement()::onCompared,
+                List.of(
+                        edge.clients()::setLeading,
+                        tasks.ticker()::setLeading,
+                        tasks.sweeper()::setLeading,
+                        tasks.agreement()::setLeading,
+                        edge.grpc()::setServing,
+                        tasks.raiser()::setLeading,
+                        tasks.purges()::setLeading,
+                        tasks.webhooks()::setLeading),
                 () -> servingTerm(clock));
     }
 
@@ -311,16 +384,19 @@ private record Edge(EdgeContext context, AdapterContext adapters, RelayApi relay
         portClosers.add(edge.grpc()::stopAccepting);
         edge.context().work().execute(Signatures::warmUp);
         if (config.web().port() > 0) {
-            portClosers.add(part("web", WebServer.start(edge.adapters(), edge.api(), tls, meters.web()))::stopAccepting);
+            portClosers.add(
+                    part("web", WebServer.start(edge.adapters(), edge.api(), tls, meters.web()))::stopAccepting);
         }
     }
 
-    private void scheduleClientChecks(ScheduledExecutorService timer, Edge edge, Readiness readiness, AgreedClock clock) {
+    private void scheduleClientChecks(
+            ScheduledExecutorService timer, Edge edge, Readiness readiness, AgreedClock clock) {
         EdgeContext context = edge.context();
         schedulePeriodic(timer, RelayApi.CHECK_MS, edge.api()::check);
         schedulePeriodic(timer, CLOCK_MS, clock::poll);
         schedulePeriodic(timer, CHECK_MS, context.freeSpace()::refresh);
-        schedulePeriodic(timer, CHECK_MS, () -> edge.grpc().setReady(readiness.check().ready()));
+        schedulePeriodic(
+                timer, CHECK_MS, () -> edge.grpc().setReady(readiness.check().ready()));
         schedulePeriodic(timer, CHECK_MS, () -> sessions.endExpired(clock.millis()));
         schedulePeriodic(timer, Signals.SWEEP_MS, context.signals()::sweep);
         schedulePeriodic(timer, RELOAD_MS, context.issuers()::refreshKeys);
@@ -335,7 +411,10 @@ private record Edge(EdgeContext context, AdapterContext adapters, RelayApi relay
             schedulePeriodic(timer, IdleGcTrigger.PERIOD_MS, IdleGcTrigger.of(raft.counts()::commands));
         }
         schedulePeriodic(timer, ROUTER_POLL_MS, () -> verifyWithOthers(threads.work()));
-        schedulePeriodic(timer, ClusterEventLog.PERIOD_MS, new ClusterEventLog(config.routerId(), raft::status, raft::unreachableMembers));
+        schedulePeriodic(
+                timer,
+                ClusterEventLog.PERIOD_MS,
+                new ClusterEventLog(config.routerId(), raft::status, raft::unreachableMembers));
     }
 
     private void scheduleBackups(ServerConfig config, Readiness readiness, RouterMeters meters) {

@@ -1,7 +1,6 @@
 package io.peerlink.statemachine;
 
 import com.google.protobuf.ByteString;
-import io.peerlink.log.v1.SendMessage;
 import java.util.List;
 import java.util.Optional;
 

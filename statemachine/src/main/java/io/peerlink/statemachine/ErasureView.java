@@ -1,8 +1,5 @@
 package io.peerlink.statemachine;
 
-import com.google.protobuf.ByteString;
-import io.peerlink.log.v1.SendMessage;
-import java.util.List;
 import java.util.Optional;
 
 /** Read access to erasures and purges, under the rules of {@link StateView}. */

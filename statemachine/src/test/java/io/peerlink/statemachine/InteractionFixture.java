@@ -364,7 +364,9 @@ final class InteractionFixture {
     }
 
     private String schedule(long id) {
-        String state = scenario.view().schedules().schedule("alice", id)
+        String state = scenario.view()
+                .schedules()
+                .schedule("alice", id)
                 .map(schedule -> schedule.state().name())
                 .orElse(GONE);
         assertThat(scenario.view().schedules().failedSchedules("alice", "", ByteString.EMPTY, 10).schedules().stream()
@@ -385,9 +387,14 @@ final class InteractionFixture {
                             listed.applyAsLong(QueueView.State.DELAYED),
                             listed.applyAsLong(QueueView.State.LEASED),
                             queues.deadLetters("jobs", 0, 10).letters().size()));
-            assertThat(scenario.view().schedules().scheduledJobs("jobs", ByteString.EMPTY, 10).schedules())
+            assertThat(scenario.view()
+                            .schedules()
+                            .scheduledJobs("jobs", ByteString.EMPTY, 10)
+                            .schedules())
                     .hasSize((int) queue.scheduled())
-                    .isEqualTo(scenario.view().schedules().schedules("alice", "jobs", ByteString.EMPTY, 10)
+                    .isEqualTo(scenario.view()
+                            .schedules()
+                            .schedules("alice", "jobs", ByteString.EMPTY, 10)
                             .schedules());
         });
     }

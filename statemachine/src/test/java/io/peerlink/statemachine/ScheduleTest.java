@@ -11,8 +11,8 @@ import com.google.protobuf.ByteString;
 import io.peerlink.log.v1.Command;
 import io.peerlink.log.v1.Request;
 import io.peerlink.log.v1.Schedule;
-import io.peerlink.statemachine.ScheduleView.State;
 import io.peerlink.statemachine.Outcome.RequestResult;
+import io.peerlink.statemachine.ScheduleView.State;
 import io.peerlink.statemachine.StateView.Notice;
 import io.peerlink.statemachine.store.ColumnFamily;
 import java.util.List;
@@ -210,9 +210,15 @@ final class ScheduleTest {
         assertThat(first.schedules()).extracting(ScheduleView.Schedule::id).containsExactly(3L, 2L);
         assertThat(second.schedules()).extracting(ScheduleView.Schedule::id).containsExactly(1L);
         assertThat(second.next()).isEmpty();
-        assertThat(scenario.view().schedules().schedules("alice", "alice~carol", ByteString.EMPTY, 9).schedules())
+        assertThat(scenario.view()
+                        .schedules()
+                        .schedules("alice", "alice~carol", ByteString.EMPTY, 9)
+                        .schedules())
                 .isEqualTo(second.schedules());
-        assertThat(scenario.view().schedules().schedules("bob", "alice~bob", ByteString.EMPTY, 9).schedules())
+        assertThat(scenario.view()
+                        .schedules()
+                        .schedules("bob", "alice~bob", ByteString.EMPTY, 9)
+                        .schedules())
                 .isEmpty();
     }
 

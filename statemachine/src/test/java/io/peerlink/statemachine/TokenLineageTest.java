@@ -54,7 +54,11 @@ final class TokenLineageTest {
         assertThat(live()).isEmpty();
         assertThat(scenario.view().webhooks().webhook("alice").orElseThrow().paused())
                 .isTrue();
-        assertThat(scenario.view().schedules().schedule("alice", 1).orElseThrow().state())
+        assertThat(scenario.view()
+                        .schedules()
+                        .schedule("alice", 1)
+                        .orElseThrow()
+                        .state())
                 .isEqualTo(ScheduleView.State.FAILED);
     }
 

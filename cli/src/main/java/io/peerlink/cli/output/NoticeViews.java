@@ -1,13 +1,7 @@
 package io.peerlink.cli.output;
 
-import com.google.gson.JsonArray;
 import io.peerlink.cli.output.OutputEvent.Described;
-import io.peerlink.client.MessageId;
 import io.peerlink.client.Notice;
-import io.peerlink.client.PeerLinkException;
-import io.peerlink.client.Schedule;
-import io.peerlink.client.ScheduledJob;
-import io.peerlink.client.admin.Erasure;
 import java.util.List;
 import java.util.Optional;
 

@@ -146,7 +146,6 @@ public abstract sealed class PendingRequest {
     /** A request to send a message. */
     public static final class Sending extends PendingRequest {
 
-
         private final CompletableFuture<SendReceipt> future = new CompletableFuture<>();
         private final @Nullable CompletableFuture<AcceptedSchedule> scheduled;
         private final Send send;
@@ -193,7 +192,9 @@ public abstract sealed class PendingRequest {
                     || !send.getInReplyTo().isEmpty()
                     || send.getNoReceipts()
                     || !send.getOrderKey().isEmpty()
-                    || hasKey() || send.hasSchedule(); }
+                    || hasKey()
+                    || send.hasSchedule();
+        }
 
         private boolean hasKey() {
             return !send.getIdempotencyKey().isEmpty();
@@ -202,7 +203,7 @@ public abstract sealed class PendingRequest {
         @Override
         void routerSupports(int format) {
             withheld = RecentRequests.isTooNew(send, format);
-}
+        }
 
         @Override
         void addTo(Requests.Builder frame, @Nullable PendingRequest before) {

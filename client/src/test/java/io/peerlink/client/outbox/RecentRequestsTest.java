@@ -1,7 +1,5 @@
 package io.peerlink.client.outbox;
 
-import io.peerlink.protocol.v1.GetHistoryRequest;
-import io.peerlink.schema.RequestFormats;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.peerlink.client.ErrorCode;
@@ -9,6 +7,7 @@ import io.peerlink.client.PeerLinkException;
 import io.peerlink.protocol.v1.CreateGroup;
 import io.peerlink.protocol.v1.CreateQueue;
 import io.peerlink.protocol.v1.CreateTokenRequest;
+import io.peerlink.protocol.v1.GetHistoryRequest;
 import io.peerlink.protocol.v1.Profile;
 import io.peerlink.protocol.v1.PutGroupRequest;
 import io.peerlink.protocol.v1.PutUserRequest;
@@ -17,6 +16,7 @@ import io.peerlink.protocol.v1.Request;
 import io.peerlink.protocol.v1.Requests;
 import io.peerlink.protocol.v1.SetProfile;
 import io.peerlink.protocol.v1.TokenScope;
+import io.peerlink.schema.RequestFormats;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -50,15 +50,20 @@ final class RecentRequestsTest {
     }
 
     @Test
-void someFieldsNeedTheirFormatOnlyInSomeCases() {
- assertThat(RequestFormats.neededByCluster(Profile.newBuilder().setListed(false).build())).isEqualTo(15);
- assertThat(RequestFormats.neededByCluster(Profile.newBuilder().setListed(true).build())).isZero();
- GetHistoryRequest byName = GetHistoryRequest.newBuilder().setByName(true).build();
- assertThat(RequestFormats.neededByRouter(byName)).isEqualTo(15);
- assertThat(RequestFormats.neededByCluster(byName)).isZero();
-}
+    void someFieldsNeedTheirFormatOnlyInSomeCases() {
+        assertThat(RequestFormats.neededByCluster(
+                        Profile.newBuilder().setListed(false).build()))
+                .isEqualTo(15);
+        assertThat(RequestFormats.neededByCluster(
+                        Profile.newBuilder().setListed(true).build()))
+                .isZero();
+        GetHistoryRequest byName =
+                GetHistoryRequest.newBuilder().setByName(true).build();
+        assertThat(RequestFormats.neededByRouter(byName)).isEqualTo(15);
+        assertThat(RequestFormats.neededByCluster(byName)).isZero();
+    }
 
-@Test
+    @Test
     void anOlderRouterDoesNotGetASuspensionThatItWouldIgnore() {
         for (Object request : List.of(
                 PutUserRequest.newBuilder().setSuspended(false).build(),

@@ -132,7 +132,9 @@ final class RequestApplier {
 
     /** Executes a request that needs log format 13. Before that format it is rejected as unknown, as an older router would do. */
     private RequestResult sinceQueues(Supplier<RequestResult> request) {
-        return state.entry().reached(Formats.QUEUES_AND_CHAT) ? request.get() : new RequestResult.Refused(Rejection.BAD_REQUEST);
+        return state.entry().reached(Formats.QUEUES_AND_CHAT)
+                ? request.get()
+                : new RequestResult.Refused(Rejection.BAD_REQUEST);
     }
 
     private static List<ByteString> bodies(SendMessage send, int from, int count) {

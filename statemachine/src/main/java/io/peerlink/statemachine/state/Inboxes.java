@@ -1,7 +1,7 @@
 package io.peerlink.statemachine.state;
 
-import io.peerlink.statemachine.Formats;
 import io.peerlink.statemachine.Effect;
+import io.peerlink.statemachine.Formats;
 import io.peerlink.statemachine.store.KeyCodec;
 import io.peerlink.statemachine.store.Transaction;
 import java.util.ArrayList;

@@ -1,8 +1,8 @@
 package io.peerlink.statemachine.state;
 
-import io.peerlink.statemachine.Formats;
 import io.peerlink.state.v1.ConversationRecord;
 import io.peerlink.state.v1.MessageRun;
+import io.peerlink.statemachine.Formats;
 import io.peerlink.statemachine.store.KeyCodec;
 import io.peerlink.statemachine.store.Row;
 import io.peerlink.statemachine.store.Rows;
@@ -45,7 +45,9 @@ public final class Messages {
     /** Returns the lowest sequence that may still be stored. */
     public long floor(String conversation) {
         long trimmedByTicks = of(conversation).firstSequence();
-        return entry.reached(Formats.APPLICATIONS) ? Floors.of(transaction, conversation, trimmedByTicks) : trimmedByTicks;
+        return entry.reached(Formats.APPLICATIONS)
+                ? Floors.of(transaction, conversation, trimmedByTicks)
+                : trimmedByTicks;
     }
 
     /** Returns the last run that starts at or before the sequence, or null. */

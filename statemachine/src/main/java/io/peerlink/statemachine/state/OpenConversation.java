@@ -1,12 +1,12 @@
 package io.peerlink.statemachine.state;
 
-import io.peerlink.statemachine.Formats;
 import com.google.protobuf.ByteString;
 import io.peerlink.log.v1.SendMessage;
 import io.peerlink.state.v1.ConversationRecord;
 import io.peerlink.state.v1.MessageRun;
 import io.peerlink.state.v1.StoredSpan;
 import io.peerlink.statemachine.Conversations;
+import io.peerlink.statemachine.Formats;
 import io.peerlink.statemachine.store.KeyCodec;
 import io.peerlink.statemachine.store.Transaction;
 import java.util.List;

@@ -67,8 +67,9 @@ public final class OpenInbox {
         this.listBucketSize = stored.getListBucketSize();
         this.waitingReceipts = stored.getWaitingReceipts();
         this.expiryScheduled = stored.getReceiptExpiryScheduled();
-        this.endingsBelow =
-                entry.reached(Formats.APPLICATIONS) && stored.getEndingsBelow() == 0 ? stored.getHead() + 1 : stored.getEndingsBelow();
+        this.endingsBelow = entry.reached(Formats.APPLICATIONS) && stored.getEndingsBelow() == 0
+                ? stored.getHead() + 1
+                : stored.getEndingsBelow();
         this.peer = peer;
         this.closed = stored.getClosed();
         this.head = stored.getHead();

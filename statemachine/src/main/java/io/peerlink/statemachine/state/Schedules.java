@@ -7,11 +7,8 @@ import io.peerlink.state.v1.GroupRecord;
 import io.peerlink.state.v1.ScheduleRecord;
 import io.peerlink.state.v1.ScheduleState;
 import io.peerlink.statemachine.Conversations;
-import io.peerlink.statemachine.ScheduleView;
-import io.peerlink.statemachine.ErasureView;
-import io.peerlink.statemachine.EndingView;
-
 import io.peerlink.statemachine.Rejection;
+import io.peerlink.statemachine.ScheduleView;
 import io.peerlink.statemachine.store.KeyCodec;
 import io.peerlink.statemachine.store.Rows;
 import io.peerlink.statemachine.store.Transaction;
@@ -135,8 +132,7 @@ public final class Schedules {
         unlist(sender, id, pending);
         ScheduleRecord ended = result.clearSend().clearTokenAncestors().build();
         transaction.put(Tables.SCHEDULES, KeyCodec.numbered(sender, id), ended);
-        tasks.put(new DueTask(
-                DueTask.Type.ENDED_SCHEDULE, Math.max(clockMs, pending.getKeyExpiresAtMs()), sender, id));
+        tasks.put(new DueTask(DueTask.Type.ENDED_SCHEDULE, Math.max(clockMs, pending.getKeyExpiresAtMs()), sender, id));
         return ended;
     }
 

@@ -95,8 +95,7 @@ public final class TaskQueue {
      */
     void putExpiries(String conversation, long first, SortedSet<Long> timesMs) {
         if (timesMs.size() > 1) {
-            put(new DueTask(
-                    DueTask.Type.EXPIRY, timesMs.first(), conversation, first, DueTask.UNBOUNDED, ""));
+            put(new DueTask(DueTask.Type.EXPIRY, timesMs.first(), conversation, first, DueTask.UNBOUNDED, ""));
         } else {
             timesMs.forEach(timeMs -> put(new DueTask(DueTask.Type.EXPIRY, timeMs, conversation, first)));
         }

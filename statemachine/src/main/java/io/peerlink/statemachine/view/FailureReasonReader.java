@@ -1,10 +1,7 @@
 package io.peerlink.statemachine.view;
 
 import com.google.protobuf.ByteString;
-import io.peerlink.statemachine.ScheduleView;
-import io.peerlink.statemachine.ErasureView;
 import io.peerlink.statemachine.EndingView;
-
 import io.peerlink.statemachine.state.FailureReasons;
 import io.peerlink.statemachine.state.GroupVisibility;
 import io.peerlink.statemachine.state.JobRange;

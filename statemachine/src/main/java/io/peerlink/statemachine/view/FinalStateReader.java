@@ -2,11 +2,8 @@ package io.peerlink.statemachine.view;
 
 import com.google.protobuf.ByteString;
 import io.peerlink.state.v1.FinalStateRecord;
-import io.peerlink.statemachine.LogPosition;
-import io.peerlink.statemachine.ScheduleView;
-import io.peerlink.statemachine.ErasureView;
 import io.peerlink.statemachine.EndingView;
-
+import io.peerlink.statemachine.LogPosition;
 import io.peerlink.statemachine.StateView.MessageStatus;
 import io.peerlink.statemachine.StateView.RecipientView;
 import io.peerlink.statemachine.state.FinalStates;

@@ -1,33 +1,20 @@
 package io.peerlink.statemachine.view;
 
-import com.google.protobuf.ByteString;
-import io.peerlink.log.v1.Schedule;
 import io.peerlink.state.v1.ErasurePhase;
 import io.peerlink.state.v1.ErasureRecord;
 import io.peerlink.state.v1.PurgeRecord;
-import io.peerlink.state.v1.ScheduleRecord;
-import io.peerlink.state.v1.ScheduleState;
 import io.peerlink.statemachine.Conversations;
 import io.peerlink.statemachine.ErasureView;
 import io.peerlink.statemachine.ErasureView.ErasureState;
 import io.peerlink.statemachine.StateView;
-import io.peerlink.statemachine.state.Entitlements;
 import io.peerlink.statemachine.state.Floors;
-import io.peerlink.statemachine.state.FormerMembers;
-import io.peerlink.statemachine.state.RestoreHold;
-import io.peerlink.statemachine.state.JobRange;
 import io.peerlink.statemachine.state.Purges;
-import io.peerlink.statemachine.state.DueTask;
-import io.peerlink.statemachine.state.Schedules;
 import io.peerlink.statemachine.state.Tables;
 import io.peerlink.statemachine.store.KeyCodec;
 import io.peerlink.statemachine.store.ReadSnapshot;
 import io.peerlink.statemachine.store.RocksStore;
 import io.peerlink.statemachine.store.Rows;
-import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.function.LongSupplier;
 
 /** Reads erasures and purges. Each call uses its own snapshot. Thread-safe. */
 final class SnapshotErasureView implements ErasureView {
@@ -35,7 +22,6 @@ final class SnapshotErasureView implements ErasureView {
 
     SnapshotErasureView(RocksStore store) {
         this.store = store;
-        
     }
 
     @Override

@@ -2,21 +2,11 @@ package io.peerlink.statemachine.view;
 
 import com.google.protobuf.ByteString;
 import io.peerlink.log.v1.Schedule;
-import io.peerlink.state.v1.ErasurePhase;
-import io.peerlink.state.v1.ErasureRecord;
-import io.peerlink.state.v1.PurgeRecord;
 import io.peerlink.state.v1.ScheduleRecord;
 import io.peerlink.state.v1.ScheduleState;
-import io.peerlink.statemachine.Conversations;
 import io.peerlink.statemachine.ScheduleView;
-import io.peerlink.statemachine.StateView;
-import io.peerlink.statemachine.state.Entitlements;
-import io.peerlink.statemachine.state.Floors;
-import io.peerlink.statemachine.state.FormerMembers;
-import io.peerlink.statemachine.state.RestoreHold;
-import io.peerlink.statemachine.state.JobRange;
-import io.peerlink.statemachine.state.Purges;
 import io.peerlink.statemachine.state.DueTask;
+import io.peerlink.statemachine.state.RestoreHold;
 import io.peerlink.statemachine.state.Schedules;
 import io.peerlink.statemachine.state.Tables;
 import io.peerlink.statemachine.store.KeyCodec;
@@ -108,9 +98,7 @@ final class SnapshotScheduleView implements ScheduleView {
     public long overdueMs() {
         long nowMs = clockMs.getAsLong();
         try (ReadSnapshot rows = store.backgroundSnapshot()) {
-            return nowMs
-                    - DueTask.earliest(rows, DueTask.Type.SCHEDULE, nowMs)
-                            .orElse(nowMs);
+            return nowMs - DueTask.earliest(rows, DueTask.Type.SCHEDULE, nowMs).orElse(nowMs);
         }
     }
 }

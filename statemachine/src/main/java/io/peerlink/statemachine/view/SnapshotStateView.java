@@ -3,15 +3,14 @@ package io.peerlink.statemachine.view;
 import com.google.protobuf.ByteString;
 import io.peerlink.state.v1.NameKind;
 import io.peerlink.statemachine.ChatView;
+import io.peerlink.statemachine.EndingView;
+import io.peerlink.statemachine.ErasureView;
 import io.peerlink.statemachine.Formats;
 import io.peerlink.statemachine.GroupView;
 import io.peerlink.statemachine.IsolationView;
 import io.peerlink.statemachine.LogPosition;
-import io.peerlink.statemachine.ScheduleView;
-import io.peerlink.statemachine.ErasureView;
-import io.peerlink.statemachine.EndingView;
-
 import io.peerlink.statemachine.QueueView;
+import io.peerlink.statemachine.ScheduleView;
 import io.peerlink.statemachine.StateDigest;
 import io.peerlink.statemachine.StateView;
 import io.peerlink.statemachine.StateView.Backlog;
@@ -301,13 +300,19 @@ public final class SnapshotStateView implements StateView {
     }
 
     @Override
-    public ScheduleView schedules() { return new SnapshotScheduleView(store, this::clockMs); }
+    public ScheduleView schedules() {
+        return new SnapshotScheduleView(store, this::clockMs);
+    }
 
-@Override
-public ErasureView erasures() { return new SnapshotErasureView(store); }
+    @Override
+    public ErasureView erasures() {
+        return new SnapshotErasureView(store);
+    }
 
-@Override
-public EndingView endings() { return new SnapshotEndingView(store); }
+    @Override
+    public EndingView endings() {
+        return new SnapshotEndingView(store);
+    }
 
     @Override
     public GroupView groups() {

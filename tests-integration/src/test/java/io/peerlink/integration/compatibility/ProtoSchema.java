@@ -21,11 +21,11 @@ final class ProtoSchema {
 
     /** The compiled .proto files of the public protocol, the log commands and the state records. */
     static List<FileDescriptorProto> files() throws IOException, ReflectiveOperationException {
-return descriptors().stream().map(FileDescriptor::toProto).toList();
-}
+        return descriptors().stream().map(FileDescriptor::toProto).toList();
+    }
 
-static List<FileDescriptor> descriptors() throws IOException, ReflectiveOperationException {
-List<FileDescriptor> files = new ArrayList<>();
+    static List<FileDescriptor> descriptors() throws IOException, ReflectiveOperationException {
+        List<FileDescriptor> files = new ArrayList<>();
         for (Class<?> type : PackageClasses.of(name -> name.matches("io\\.peerlink\\..*\\.v\\d+"))) {
             if (GeneratedFile.class.isAssignableFrom(type)) {
                 files.add((FileDescriptor) type.getMethod("getDescriptor").invoke(null));

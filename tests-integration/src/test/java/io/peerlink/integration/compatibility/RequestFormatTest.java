@@ -37,7 +37,9 @@ final class RequestFormatTest {
     void everyNewPartOfARequestDeclaresItsFormat() throws IOException, ReflectiveOperationException {
         List<Path> releases = Baseline.all(Baseline.PROTO_SCHEMA);
         Check check = new Check(Signatures.read(releases.get(releases.size() - 1)));
-        ProtoSchema.descriptors().stream().filter(file -> file.getPackage().equals("peerlink.v1")).forEach(check::visit);
+        ProtoSchema.descriptors().stream()
+                .filter(file -> file.getPackage().equals("peerlink.v1"))
+                .forEach(check::visit);
 
         assertThat(check.visited).contains("peerlink.v1.Send", "peerlink.v1.PutUserRequest");
         assertThat(check.undeclared).as("add an option from options.proto").isEmpty();
@@ -54,7 +56,8 @@ final class RequestFormatTest {
         """)
     void findsAnAdditionWithoutAValidDeclaration(String place, String addition, String finding) throws Exception {
         Check check = new Check(ProtoSchema.of(List.of(parse(SAMPLE))));
-        check.visit(FileDescriptor.buildFrom(parse(SAMPLE.replace(place, place + " " + addition)), new FileDescriptor[0]));
+        check.visit(
+                FileDescriptor.buildFrom(parse(SAMPLE.replace(place, place + " " + addition)), new FileDescriptor[0]));
 
         assertThat(String.join(" ", check.undeclared)).isEqualTo(finding);
     }
@@ -86,28 +89,39 @@ final class RequestFormatTest {
             if (released.types().contains(message.getFullName())) {
                 message.getFields().forEach(this::visit);
             } else {
-                require(message.getFullName(), message.getOptions().hasExtension(FormatOptions.requestLogFormat), message.getOptions().getExtension(FormatOptions.requestLogFormat));
+                require(
+                        message.getFullName(),
+                        message.getOptions().hasExtension(FormatOptions.requestLogFormat),
+                        message.getOptions().getExtension(FormatOptions.requestLogFormat));
             }
         }
 
         private void visit(FieldDescriptor field) {
             if (!isReleased(field.getContainingType().getFullName(), field.getName(), field.getNumber())) {
-                require(field.getFullName(), field.getOptions().hasExtension(FormatOptions.logFormat), field.getOptions().getExtension(FormatOptions.logFormat));
+                require(
+                        field.getFullName(),
+                        field.getOptions().hasExtension(FormatOptions.logFormat),
+                        field.getOptions().getExtension(FormatOptions.logFormat));
             } else if (field.getJavaType() == FieldDescriptor.JavaType.MESSAGE) {
                 visit(field.getMessageType());
-            } else if (field.getJavaType() == FieldDescriptor.JavaType.ENUM && visited.add(field.getEnumType().getFullName())) {
+            } else if (field.getJavaType() == FieldDescriptor.JavaType.ENUM
+                    && visited.add(field.getEnumType().getFullName())) {
                 field.getEnumType().getValues().forEach(this::visit);
             }
         }
 
         private void visit(EnumValueDescriptor value) {
             if (!isReleased(value.getType().getFullName(), value.getName(), value.getNumber())) {
-                require(value.getFullName(), value.getOptions().hasExtension(FormatOptions.valueLogFormat), value.getOptions().getExtension(FormatOptions.valueLogFormat));
+                require(
+                        value.getFullName(),
+                        value.getOptions().hasExtension(FormatOptions.valueLogFormat),
+                        value.getOptions().getExtension(FormatOptions.valueLogFormat));
             }
         }
 
         private boolean isReleased(String type, String name, int number) {
-            return released.members(type).stream().anyMatch(member -> (" " + member + " ").contains(" " + name + " = " + number + " "));
+            return released.members(type).stream()
+                    .anyMatch(member -> (" " + member + " ").contains(" " + name + " = " + number + " "));
         }
 
         private void require(String name, boolean declared, int format) {

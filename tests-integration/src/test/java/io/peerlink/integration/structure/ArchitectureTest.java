@@ -305,7 +305,10 @@ final class ArchitectureTest {
         check(noClasses()
                 .that()
                 .resideInAnyPackage(
-                        "io.peerlink.server.submit..", "io.peerlink.server.raft..", "io.peerlink.server.dispatch..", "io.peerlink.server.housekeeping..")
+                        "io.peerlink.server.submit..",
+                        "io.peerlink.server.raft..",
+                        "io.peerlink.server.dispatch..",
+                        "io.peerlink.server.housekeeping..")
                 .should()
                 .dependOnClassesThat()
                 .resideInAPackage("io.peerlink.protocol.."));
@@ -318,7 +321,8 @@ final class ArchitectureTest {
                 .resideInAnyPackage(
                         "io.peerlink.server.raft..",
                         "io.peerlink.server.submit..",
-                        "io.peerlink.server.dispatch..", "io.peerlink.server.housekeeping..",
+                        "io.peerlink.server.dispatch..",
+                        "io.peerlink.server.housekeeping..",
                         "io.peerlink.server.edge..")
                 .should()
                 .dependOnClassesThat()
@@ -334,10 +338,16 @@ final class ArchitectureTest {
                 .should()
                 .dependOnClassesThat()
                 .resideInAnyPackage(
-                        "io.peerlink.server.edge..", "io.peerlink.server.submit..", "io.peerlink.server.dispatch..", "io.peerlink.server.housekeeping.."));
+                        "io.peerlink.server.edge..",
+                        "io.peerlink.server.submit..",
+                        "io.peerlink.server.dispatch..",
+                        "io.peerlink.server.housekeeping.."));
         check(noClasses()
                 .that()
-                .resideInAnyPackage("io.peerlink.server.submit..", "io.peerlink.server.dispatch..", "io.peerlink.server.housekeeping..")
+                .resideInAnyPackage(
+                        "io.peerlink.server.submit..",
+                        "io.peerlink.server.dispatch..",
+                        "io.peerlink.server.housekeeping..")
                 .should()
                 .dependOnClassesThat()
                 .resideInAPackage("io.peerlink.server.edge.."));

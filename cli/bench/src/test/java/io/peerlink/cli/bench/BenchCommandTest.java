@@ -1,25 +1,26 @@
 package io.peerlink.cli.bench;
 
-import io.peerlink.cli.PeerLinkCli;
 import static org.assertj.core.api.Assertions.assertThat;
+
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
+import io.peerlink.cli.PeerLinkCli;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 
 final class BenchCommandTest {
-@Test
-void benchmarksThatDisturbRoutersRefuseAnExistingCluster() {
+    @Test
+    void benchmarksThatDisturbRoutersRefuseAnExistingCluster() {
         assertThat(errorsOf("bench", "failover", "--servers", "127.0.0.1:1"))
                 .contains(
                         "error: USAGE failover stops routers, so it runs only on its own temporary cluster",
                         "hint: omit --servers");
-assertThat(errorsOf("bench", "send", "--servers", "127.0.0.1:1", "--round-trip", "2ms")).contains("USAGE --round-trip needs the benchmark's own cluster");
-}
+        assertThat(errorsOf("bench", "send", "--servers", "127.0.0.1:1", "--round-trip", "2ms"))
+                .contains("USAGE --round-trip needs the benchmark's own cluster");
+    }
 
     @Test
     void benchOnlineNamesTheInvalidOption() {

@@ -1,8 +1,6 @@
 package io.peerlink.cli.command.admin;
 
 import io.peerlink.cli.options.CommonOptions;
-import io.peerlink.cli.output.ScheduleViews;
-import io.peerlink.cli.output.NoticeViews;
 import io.peerlink.cli.output.ErasureViews;
 import io.peerlink.cli.output.OutputFormat;
 import io.peerlink.cli.output.Printer;

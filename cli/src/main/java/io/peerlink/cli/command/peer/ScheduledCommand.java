@@ -5,8 +5,6 @@ import io.peerlink.cli.error.ExitCode;
 import io.peerlink.cli.options.ListOptions;
 import io.peerlink.cli.output.OperatorTables;
 import io.peerlink.cli.output.ScheduleViews;
-import io.peerlink.cli.output.NoticeViews;
-import io.peerlink.cli.output.ErasureViews;
 import io.peerlink.client.MessageId;
 import io.peerlink.client.Page;
 import io.peerlink.client.Schedule;

@@ -1,7 +1,5 @@
 package io.peerlink.server.edge.account;
 
-import io.peerlink.server.edge.unary.WritePath;
-import io.peerlink.server.edge.unary.UnaryAdmission;
 import com.google.protobuf.ByteString;
 import io.peerlink.log.v1.Command;
 import io.peerlink.protocol.v1.CreateTokenRequest;
@@ -17,6 +15,8 @@ import io.peerlink.server.edge.protocol.FrameMapper;
 import io.peerlink.server.edge.protocol.Names;
 import io.peerlink.server.edge.protocol.RouterException;
 import io.peerlink.server.edge.protocol.TokenMapper;
+import io.peerlink.server.edge.unary.UnaryAdmission;
+import io.peerlink.server.edge.unary.WritePath;
 import io.peerlink.server.submit.CommandBatcher;
 import io.peerlink.statemachine.Outcome;
 import io.peerlink.statemachine.Rejection;

@@ -3,8 +3,11 @@ package io.peerlink.server.edge.api;
 import com.google.protobuf.Message;
 import io.peerlink.protocol.v1.BackupRequest;
 import io.peerlink.protocol.v1.ErrorCode;
+import io.peerlink.schema.RequestFormats;
 import io.peerlink.server.config.Issuer;
 import io.peerlink.server.config.ServerConfig;
+import io.peerlink.server.edge.account.AccountHandler;
+import io.peerlink.server.edge.account.TokenHandler;
 import io.peerlink.server.edge.admin.AdminContext;
 import io.peerlink.server.edge.admin.AdminHandler;
 import io.peerlink.server.edge.admin.BackupStream;
@@ -21,13 +24,9 @@ import io.peerlink.server.edge.chat.ChatChanges;
 import io.peerlink.server.edge.chat.ChatHandler;
 import io.peerlink.server.edge.chat.KeptContentType;
 import io.peerlink.server.edge.inbox.InboxHandler;
-import io.peerlink.server.edge.withdraw.ErasureHandler;
-import io.peerlink.server.edge.schedule.ScheduleHandler;
-import io.peerlink.server.edge.withdraw.WithdrawHandler;
 import io.peerlink.server.edge.protocol.AccessChanges;
 import io.peerlink.server.edge.protocol.FrameMapper;
 import io.peerlink.server.edge.protocol.OperatorChanges;
-import io.peerlink.schema.RequestFormats;
 import io.peerlink.server.edge.protocol.RouterException;
 import io.peerlink.server.edge.query.ExportQueries;
 import io.peerlink.server.edge.query.OperatorQueries;
@@ -37,20 +36,21 @@ import io.peerlink.server.edge.query.TimelineQueries;
 import io.peerlink.server.edge.queue.ActiveWorkers;
 import io.peerlink.server.edge.queue.QueueAdministration;
 import io.peerlink.server.edge.queue.QueueHandler;
-import io.peerlink.server.edge.account.AccountHandler;
+import io.peerlink.server.edge.request.SubmitHandler;
+import io.peerlink.server.edge.schedule.ScheduleHandler;
 import io.peerlink.server.edge.session.Authenticator;
 import io.peerlink.server.edge.session.EdgeContext;
 import io.peerlink.server.edge.session.JwtLogin;
 import io.peerlink.server.edge.session.PeerStream;
 import io.peerlink.server.edge.session.PollContext;
-import io.peerlink.server.edge.session.SessionDrain;
 import io.peerlink.server.edge.session.SessionCallbacks;
+import io.peerlink.server.edge.session.SessionDrain;
 import io.peerlink.server.edge.session.SessionTransport;
-import io.peerlink.server.edge.request.SubmitHandler;
-import io.peerlink.server.edge.account.TokenHandler;
 import io.peerlink.server.edge.unary.UnaryAdmission;
 import io.peerlink.server.edge.unary.WritePath;
 import io.peerlink.server.edge.webhook.WebhookHandler;
+import io.peerlink.server.edge.withdraw.ErasureHandler;
+import io.peerlink.server.edge.withdraw.WithdrawHandler;
 import io.peerlink.server.raft.LinearizableReads;
 import io.peerlink.statemachine.Formats;
 import io.peerlink.statemachine.StateView;
@@ -155,7 +155,7 @@ public final class LocalApi implements ClientApi, BackupApi {
                 new ErasureHandler(writes, context.sessions(), reads, context.work(), context.timer());
         bindQueueOperations(queues, queueChanges);
         bindSchedules(new ScheduleHandler(writes, reads, context.work()));
-bindWithdrawals(withdrawals, erasures);
+        bindWithdrawals(withdrawals, erasures);
         bindChatOperations(
                 new ChatHandler(context.signals(), admission, mapper.chat().confinedIssuers(), isolated),
                 new ChatChanges(writes));
@@ -243,9 +243,9 @@ bindWithdrawals(withdrawals, erasures);
         query(Operations.LIST_FAILED_SCHEDULES, schedules::listFailed);
         query(Operations.GET_SCHEDULED, schedules::getScheduled);
         peer(Operations.CANCEL_SCHEDULED, (caller, request, call) -> schedules.cancelScheduled(caller, request));
-}
+    }
 
-private void bindWithdrawals(WithdrawHandler withdrawals, ErasureHandler erasures) {
+    private void bindWithdrawals(WithdrawHandler withdrawals, ErasureHandler erasures) {
         peer(Operations.CANCEL_MESSAGE, (caller, request, call) -> withdrawals.withdraw(caller, request, false));
         peer(Operations.RETRACT_MESSAGE, (caller, request, call) -> withdrawals.withdraw(caller, request, true));
         peer(Operations.ERASE_SELF, (caller, request, call) -> erasures.eraseSelf(caller, request));
@@ -554,7 +554,9 @@ private void bindWithdrawals(WithdrawHandler withdrawals, ErasureHandler erasure
 
     /** Throws {@code UPGRADE_PENDING} if the request has a field that the cluster format cannot carry yet. */
     public void requireFormatOfFields(Message request) {
-        if (context.format().inForce() < Formats.NEWEST) { UnaryAdmission.requireFormat(context.format(), RequestFormats.neededByCluster(request)); }
+        if (context.format().inForce() < Formats.NEWEST) {
+            UnaryAdmission.requireFormat(context.format(), RequestFormats.neededByCluster(request));
+        }
     }
 
     public SessionDrain drain() {

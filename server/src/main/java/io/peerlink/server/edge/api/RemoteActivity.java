@@ -2,10 +2,10 @@ package io.peerlink.server.edge.api;
 
 import io.peerlink.log.v1.Command;
 import io.peerlink.server.edge.limits.PeerQuota;
-import io.peerlink.server.edge.withdraw.ErasureHandler;
 import io.peerlink.server.edge.queue.ActiveWorkers;
 import io.peerlink.server.edge.session.EdgeContext;
 import io.peerlink.server.edge.session.SessionRegistry;
+import io.peerlink.server.edge.withdraw.ErasureHandler;
 import io.peerlink.statemachine.Outcome;
 import java.util.List;
 import java.util.Optional;

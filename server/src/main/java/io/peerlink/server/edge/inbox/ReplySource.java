@@ -10,10 +10,7 @@ import io.peerlink.server.edge.protocol.RouterException;
 import io.peerlink.server.edge.query.PeerQueries;
 import io.peerlink.statemachine.ChatView;
 import io.peerlink.statemachine.Conversations;
-import io.peerlink.statemachine.ScheduleView;
-import io.peerlink.statemachine.ErasureView;
 import io.peerlink.statemachine.EndingView;
-
 import io.peerlink.statemachine.QueueView;
 import io.peerlink.statemachine.StateView;
 import java.util.Optional;

@@ -39,13 +39,10 @@ import io.peerlink.server.dispatch.InboxPump;
 import io.peerlink.server.edge.auth.Principal;
 import io.peerlink.server.edge.auth.Signatures;
 import io.peerlink.statemachine.Conversations;
-import io.peerlink.statemachine.ScheduleView;
-import io.peerlink.statemachine.ErasureView;
-import io.peerlink.statemachine.EndingView;
-
 import io.peerlink.statemachine.Outcome.RequestResult;
 import io.peerlink.statemachine.Outcome.RequestRun;
 import io.peerlink.statemachine.Rejection;
+import io.peerlink.statemachine.ScheduleView;
 import io.peerlink.statemachine.StateView;
 import io.peerlink.statemachine.StateView.InboxEntry;
 import io.peerlink.statemachine.StateView.InboxFilter;

@@ -1,6 +1,5 @@
 package io.peerlink.server.edge.protocol;
 
-import io.peerlink.schema.RequestFormats;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.MessageLite;
 import io.peerlink.log.v1.CreateGroup;
@@ -15,6 +14,7 @@ import io.peerlink.log.v1.SendMessage;
 import io.peerlink.log.v1.SetBlocked;
 import io.peerlink.protocol.v1.ErrorCode;
 import io.peerlink.protocol.v1.Send;
+import io.peerlink.schema.RequestFormats;
 import io.peerlink.server.config.ServerConfig.Limits;
 import io.peerlink.server.edge.auth.Principal;
 import io.peerlink.statemachine.Conversations;
@@ -154,7 +154,9 @@ public final class RequestMapper {
 
     /** The lowest log format that can carry this caller's request. */
     public static int formatOf(Principal caller, io.peerlink.protocol.v1.Request request) {
-        return Permissions.needsInvitation(caller, request) ? Formats.VERSION_0_5 : Math.max(Formats.BASELINE, RequestFormats.neededByCluster(request));
+        return Permissions.needsInvitation(caller, request)
+                ? Formats.VERSION_0_5
+                : Math.max(Formats.BASELINE, RequestFormats.neededByCluster(request));
     }
 
     /** Returns the number of sequences that a client request consumes. */

@@ -1,18 +1,15 @@
 package io.peerlink.server.edge.protocol;
 
-import io.peerlink.log.v1.Command;
-import io.peerlink.server.edge.auth.Principal;
 import io.peerlink.log.v1.CancelSchedule;
+import io.peerlink.log.v1.Command;
 import io.peerlink.log.v1.Schedule;
 import io.peerlink.protocol.v1.ListScheduledResponse;
 import io.peerlink.protocol.v1.ScheduleState;
 import io.peerlink.protocol.v1.ScheduledMessage;
 import io.peerlink.protocol.v1.Send;
 import io.peerlink.server.config.ServerConfig.Limits;
+import io.peerlink.server.edge.auth.Principal;
 import io.peerlink.statemachine.ScheduleView;
-import io.peerlink.statemachine.ErasureView;
-import io.peerlink.statemachine.EndingView;
-
 import io.peerlink.statemachine.StateView.MessagesView;
 import java.time.Duration;
 import java.util.List;

@@ -1,7 +1,6 @@
 package io.peerlink.server.edge.protocol;
 
 import io.peerlink.log.v1.Caller;
-import io.peerlink.log.v1.CancelSchedule;
 import io.peerlink.log.v1.Command;
 import io.peerlink.log.v1.ErasePeer;
 import io.peerlink.log.v1.Withdraw;

@@ -10,10 +10,7 @@ import io.peerlink.protocol.v1.ListOwnReactionsRequest;
 import io.peerlink.protocol.v1.ListOwnReactionsResponse;
 import io.peerlink.server.edge.auth.Principal;
 import io.peerlink.server.edge.protocol.Names;
-import io.peerlink.statemachine.ScheduleView;
-import io.peerlink.statemachine.ErasureView;
 import io.peerlink.statemachine.EndingView;
-
 import io.peerlink.statemachine.StateView;
 import io.peerlink.statemachine.TimelineView;
 import java.util.List;

@@ -5,9 +5,6 @@ import io.peerlink.protocol.v1.ListScheduledResponse;
 import io.peerlink.server.edge.protocol.RouterException;
 import io.peerlink.server.edge.protocol.ScheduleMapper;
 import io.peerlink.statemachine.ScheduleView;
-import io.peerlink.statemachine.ErasureView;
-import io.peerlink.statemachine.EndingView;
-
 
 /** The limits that all paged queries and long polls share. */
 public final class Pages {

@@ -33,13 +33,10 @@ import io.peerlink.server.edge.session.PollContext;
 import io.peerlink.server.edge.unary.UnaryAdmission;
 import io.peerlink.server.edge.unary.WritePath;
 import io.peerlink.server.submit.CommandBatcher;
-import io.peerlink.statemachine.ScheduleView;
-import io.peerlink.statemachine.ErasureView;
-import io.peerlink.statemachine.EndingView;
-
 import io.peerlink.statemachine.Outcome;
 import io.peerlink.statemachine.QueueView;
 import io.peerlink.statemachine.Rejection;
+import io.peerlink.statemachine.ScheduleView;
 import io.peerlink.statemachine.StateView;
 import java.util.List;
 import java.util.Optional;

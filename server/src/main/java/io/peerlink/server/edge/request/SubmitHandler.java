@@ -1,7 +1,5 @@
 package io.peerlink.server.edge.request;
 
-import io.peerlink.server.edge.unary.WritePath;
-import io.peerlink.server.edge.unary.UnaryAdmission;
 import io.peerlink.log.v1.Command;
 import io.peerlink.protocol.v1.Error;
 import io.peerlink.protocol.v1.ErrorCode;
@@ -22,6 +20,8 @@ import io.peerlink.server.edge.protocol.RequestMapper;
 import io.peerlink.server.edge.protocol.RouterException;
 import io.peerlink.server.edge.query.PeerQueries;
 import io.peerlink.server.edge.signal.Signals;
+import io.peerlink.server.edge.unary.UnaryAdmission;
+import io.peerlink.server.edge.unary.WritePath;
 import io.peerlink.server.raft.LinearizableReads;
 import io.peerlink.server.submit.CommandBatcher;
 import io.peerlink.statemachine.Conversations;

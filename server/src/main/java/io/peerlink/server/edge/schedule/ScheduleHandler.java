@@ -1,41 +1,25 @@
 package io.peerlink.server.edge.schedule;
 
-import io.peerlink.log.v1.Command;
-import io.peerlink.log.v1.Withdraw;
-import io.peerlink.protocol.v1.Error;
-import io.peerlink.protocol.v1.GetStatusResponse;
 import io.peerlink.protocol.v1.ListScheduledRequest;
 import io.peerlink.protocol.v1.ListScheduledResponse;
-import io.peerlink.protocol.v1.MessageSelection;
 import io.peerlink.protocol.v1.ScheduleSelection;
 import io.peerlink.protocol.v1.ScheduledMessage;
 import io.peerlink.server.edge.auth.Principal;
 import io.peerlink.server.edge.auth.Scope;
-import io.peerlink.server.edge.limits.PeerQuota;
 import io.peerlink.server.edge.protocol.CommandFuture;
-import io.peerlink.server.edge.protocol.WithdrawMapper;
-import io.peerlink.server.edge.protocol.Permissions;
 import io.peerlink.server.edge.protocol.RouterException;
 import io.peerlink.server.edge.protocol.ScheduleMapper;
 import io.peerlink.server.edge.query.PageCursors;
 import io.peerlink.server.edge.query.Pages;
 import io.peerlink.server.edge.query.PeerQueries;
 import io.peerlink.server.edge.unary.WritePath;
-import io.peerlink.server.edge.signal.Signals;
 import io.peerlink.server.raft.LinearizableReads;
-import io.peerlink.server.submit.CommandBatcher;
-import io.peerlink.statemachine.ScheduleView;
-import io.peerlink.statemachine.ErasureView;
-import io.peerlink.statemachine.EndingView;
-
 import io.peerlink.statemachine.Outcome;
 import io.peerlink.statemachine.Rejection;
+import io.peerlink.statemachine.ScheduleView;
 import io.peerlink.statemachine.StateView;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.function.Function;
-import java.util.function.LongConsumer;
 
 /** Lists and cancels scheduled messages. Every method throws, or fails with, {@link RouterException}. Thread-safe. */
 public final class ScheduleHandler {
@@ -47,10 +31,10 @@ public final class ScheduleHandler {
 
     private final Executor work;
 
-    public ScheduleHandler(WritePath writes, LinearizableReads reads,  Executor work) {
+    public ScheduleHandler(WritePath writes, LinearizableReads reads, Executor work) {
         this.writes = writes;
         this.reads = reads;
-        
+
         this.work = work;
     }
 
@@ -89,9 +73,15 @@ public final class ScheduleHandler {
 
     public CompletableFuture<ScheduledMessage> cancelScheduled(Principal caller, ScheduleSelection selection) {
         writes.admission().admit(caller.peer(), 0, 1);
-return CompletableFuture.supplyAsync(() -> reads.read(view -> conversation(caller.peer(), view, selection.getConversation())), work)
-.thenCompose(conversation -> new CommandFuture<>(Outcome.ScheduleEnded.class, writes.mapper()::error, REPEAT).submit(writes.batcher(), caller.peer(), ScheduleMapper.cancel(caller, selection.getSchedule(), conversation)))
-.thenApply(ended -> scheduled(caller, ended.schedule()));
+        return CompletableFuture.supplyAsync(
+                        () -> reads.read(view -> conversation(caller.peer(), view, selection.getConversation())), work)
+                .thenCompose(
+                        conversation -> new CommandFuture<>(Outcome.ScheduleEnded.class, writes.mapper()::error, REPEAT)
+                                .submit(
+                                        writes.batcher(),
+                                        caller.peer(),
+                                        ScheduleMapper.cancel(caller, selection.getSchedule(), conversation)))
+                .thenApply(ended -> scheduled(caller, ended.schedule()));
     }
 
     private static ScheduledMessage scheduled(Principal caller, ScheduleView.Schedule schedule) {

@@ -227,7 +227,7 @@ final class AttachedSession implements DeliverySink {
 
     private boolean isTooNew(Request request) {
         int inForce = context.format().inForce();
-return inForce < Formats.NEWEST && inForce < RequestMapper.formatOf(principal, request);
+        return inForce < Formats.NEWEST && inForce < RequestMapper.formatOf(principal, request);
     }
 
     private void submit(Requests frame, Optional<Rejection> overdrawn) {

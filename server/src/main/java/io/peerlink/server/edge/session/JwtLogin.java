@@ -1,7 +1,5 @@
 package io.peerlink.server.edge.session;
 
-import io.peerlink.server.edge.unary.WritePath;
-import io.peerlink.server.edge.unary.UnaryAdmission;
 import com.google.protobuf.ByteString;
 import io.peerlink.protocol.v1.Error;
 import io.peerlink.protocol.v1.ErrorCode;
@@ -14,6 +12,8 @@ import io.peerlink.server.edge.protocol.CommandFuture;
 import io.peerlink.server.edge.protocol.ErrorMapper;
 import io.peerlink.server.edge.protocol.RouterException;
 import io.peerlink.server.edge.protocol.TokenMapper;
+import io.peerlink.server.edge.unary.UnaryAdmission;
+import io.peerlink.server.edge.unary.WritePath;
 import io.peerlink.server.format.ClusterFormat;
 import io.peerlink.server.logging.RepeatLimiter;
 import io.peerlink.server.submit.CommandBatcher;

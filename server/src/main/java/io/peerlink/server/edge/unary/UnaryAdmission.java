@@ -1,6 +1,5 @@
 package io.peerlink.server.edge.unary;
 
-import java.util.function.IntSupplier;
 import io.peerlink.protocol.v1.ErrorCode;
 import io.peerlink.server.config.ServerConfig;
 import io.peerlink.server.edge.EdgeObserver;
@@ -14,6 +13,7 @@ import io.peerlink.server.submit.CommandBatcher;
 import io.peerlink.statemachine.Formats;
 import io.peerlink.statemachine.Rejection;
 import java.net.SocketAddress;
+import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -58,9 +58,13 @@ public final class UnaryAdmission {
     }
 
     /** Like {@link #requireFormat(int)}, but computes the format only if the cluster does not have the newest. */
-public void requireFormat(IntSupplier format) { if (clusterFormat.inForce() < Formats.NEWEST) { requireFormat(format.getAsInt()); } }
+    public void requireFormat(IntSupplier format) {
+        if (clusterFormat.inForce() < Formats.NEWEST) {
+            requireFormat(format.getAsInt());
+        }
+    }
 
-/** Like {@link #requireFormat(int)}, for callers that need no other admission check. */
+    /** Like {@link #requireFormat(int)}, for callers that need no other admission check. */
     public static void requireFormat(ClusterFormat cluster, int format) {
         if (cluster.inForce() < format) {
             throw new RouterException(ErrorMapper.upgradePending(format, cluster));

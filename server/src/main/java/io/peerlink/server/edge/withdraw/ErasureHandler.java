@@ -11,17 +11,14 @@ import io.peerlink.protocol.v1.ErrorCode;
 import io.peerlink.server.edge.auth.Principal;
 import io.peerlink.server.edge.protocol.CommandFuture;
 import io.peerlink.server.edge.protocol.Names;
-import io.peerlink.server.edge.protocol.WithdrawMapper;
 import io.peerlink.server.edge.protocol.RouterException;
+import io.peerlink.server.edge.protocol.WithdrawMapper;
 import io.peerlink.server.edge.session.SessionRegistry;
 import io.peerlink.server.edge.unary.WritePath;
 import io.peerlink.server.raft.LinearizableReads;
 import io.peerlink.server.submit.CommandBatcher;
 import io.peerlink.statemachine.Effect;
-import io.peerlink.statemachine.ScheduleView;
 import io.peerlink.statemachine.ErasureView;
-import io.peerlink.statemachine.EndingView;
-
 import io.peerlink.statemachine.Outcome;
 import io.peerlink.statemachine.Rejection;
 import io.peerlink.statemachine.StateView;

@@ -4,30 +4,19 @@ import io.peerlink.log.v1.Command;
 import io.peerlink.log.v1.Withdraw;
 import io.peerlink.protocol.v1.Error;
 import io.peerlink.protocol.v1.GetStatusResponse;
-import io.peerlink.protocol.v1.ListScheduledRequest;
-import io.peerlink.protocol.v1.ListScheduledResponse;
 import io.peerlink.protocol.v1.MessageSelection;
-import io.peerlink.protocol.v1.ScheduleSelection;
-import io.peerlink.protocol.v1.ScheduledMessage;
 import io.peerlink.server.edge.auth.Principal;
 import io.peerlink.server.edge.auth.Scope;
 import io.peerlink.server.edge.limits.PeerQuota;
 import io.peerlink.server.edge.protocol.CommandFuture;
-import io.peerlink.server.edge.protocol.WithdrawMapper;
 import io.peerlink.server.edge.protocol.Permissions;
 import io.peerlink.server.edge.protocol.RouterException;
-import io.peerlink.server.edge.protocol.ScheduleMapper;
-import io.peerlink.server.edge.query.PageCursors;
-import io.peerlink.server.edge.query.Pages;
+import io.peerlink.server.edge.protocol.WithdrawMapper;
 import io.peerlink.server.edge.query.PeerQueries;
-import io.peerlink.server.edge.unary.WritePath;
 import io.peerlink.server.edge.signal.Signals;
+import io.peerlink.server.edge.unary.WritePath;
 import io.peerlink.server.raft.LinearizableReads;
 import io.peerlink.server.submit.CommandBatcher;
-import io.peerlink.statemachine.ScheduleView;
-import io.peerlink.statemachine.ErasureView;
-import io.peerlink.statemachine.EndingView;
-
 import io.peerlink.statemachine.Outcome;
 import io.peerlink.statemachine.Rejection;
 import io.peerlink.statemachine.StateView;
@@ -61,8 +50,11 @@ public final class WithdrawHandler {
     /** Cancels or retracts a message. */
     public CompletableFuture<GetStatusResponse> withdraw(Principal caller, MessageSelection message, boolean retract) {
         PeerQuota quota = writes.admission().admit(caller.peer(), 0, 1);
-String name = message.getConversation();
-return CompletableFuture.supplyAsync(() -> reads.read(view -> name.isEmpty() ? "" : PeerQueries.conversation(caller.peer(), view, name)), work)
+        String name = message.getConversation();
+        return CompletableFuture.supplyAsync(
+                        () -> reads.read(
+                                view -> name.isEmpty() ? "" : PeerQueries.conversation(caller.peer(), view, name)),
+                        work)
                 .thenCompose(conversation -> withdraw(
                         caller.peer(),
                         WithdrawMapper.withdraw(caller, conversation, message.getSequence(), retract),

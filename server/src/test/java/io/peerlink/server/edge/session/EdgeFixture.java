@@ -1,7 +1,5 @@
 package io.peerlink.server.edge.session;
 
-import io.peerlink.server.edge.unary.WritePath;
-import io.peerlink.server.edge.unary.UnaryAdmission;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
@@ -24,6 +22,8 @@ import io.peerlink.server.edge.limits.PeerQuotas;
 import io.peerlink.server.edge.limits.TrustedProxies;
 import io.peerlink.server.edge.protocol.FrameMapper;
 import io.peerlink.server.edge.signal.Signals;
+import io.peerlink.server.edge.unary.UnaryAdmission;
+import io.peerlink.server.edge.unary.WritePath;
 import io.peerlink.server.format.ClusterFormat;
 import io.peerlink.server.metrics.EdgeMeters;
 import io.peerlink.server.raft.CommandLog;

@@ -1,7 +1,5 @@
 package io.peerlink.server.edge.session;
 
-import io.peerlink.server.edge.request.SubmitHandler;
-import io.peerlink.server.edge.account.TokenHandler;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -18,8 +16,10 @@ import io.peerlink.protocol.v1.Request;
 import io.peerlink.protocol.v1.Requests;
 import io.peerlink.protocol.v1.RevokeTokenRequest;
 import io.peerlink.protocol.v1.SubmitRequest;
+import io.peerlink.server.edge.account.TokenHandler;
 import io.peerlink.server.edge.auth.Principal;
 import io.peerlink.server.edge.protocol.RequestMapper;
+import io.peerlink.server.edge.request.SubmitHandler;
 import io.peerlink.server.format.FormatRaiser;
 import io.peerlink.statemachine.Formats;
 import io.peerlink.statemachine.Outcome;

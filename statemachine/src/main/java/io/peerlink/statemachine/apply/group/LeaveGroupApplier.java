@@ -10,12 +10,12 @@ import io.peerlink.statemachine.Outcome.RequestResult;
 import io.peerlink.statemachine.Rejection;
 import io.peerlink.statemachine.apply.message.PassedMessages;
 import io.peerlink.statemachine.apply.shared.RowBudget;
+import io.peerlink.statemachine.state.DueTask;
 import io.peerlink.statemachine.state.EntryState;
 import io.peerlink.statemachine.state.InboxRows;
 import io.peerlink.statemachine.state.Interval;
 import io.peerlink.statemachine.state.Marks;
 import io.peerlink.statemachine.state.OpenInbox;
-import io.peerlink.statemachine.state.DueTask;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -98,8 +98,7 @@ public final class LeaveGroupApplier {
         long passed = Math.max(member.getAfterSequence(), Marks.DELIVERED.watermark(state.transaction(), group, peer));
         if (passed < last && state.nameKind(group) != NameKind.QUEUE) {
             long before = Math.max(inbox.confirmed(), member.getAfterInboxSequence());
-            DueTask pending = new DueTask(
-                    DueTask.Type.LEAVING, state.clockMs(), group, before + 1, inbox.head(), peer);
+            DueTask pending = new DueTask(DueTask.Type.LEAVING, state.clockMs(), group, before + 1, inbox.head(), peer);
             entriesLeft = Math.max(0, entriesLeft - endPending(pending, entriesLeft));
         }
     }

@@ -5,8 +5,8 @@ import io.peerlink.state.v1.WebhookRecord;
 import io.peerlink.statemachine.Formats;
 import io.peerlink.statemachine.WebhookView;
 import io.peerlink.statemachine.apply.shared.RowBudget;
-import io.peerlink.statemachine.state.EntryState;
 import io.peerlink.statemachine.state.DueTask;
+import io.peerlink.statemachine.state.EntryState;
 import io.peerlink.statemachine.state.Tables;
 import io.peerlink.statemachine.store.KeyCodec;
 import io.peerlink.statemachine.store.Transaction;
@@ -67,8 +67,7 @@ public final class ConfirmedInboxRows {
     void finish() {
         if (firstKey != 0) {
             state.taskQueue()
-                    .put(new DueTask(
-                            DueTask.Type.CONFIRMED_INBOX, state.clockMs(), peer, firstKey, lastKey, ""));
+                    .put(new DueTask(DueTask.Type.CONFIRMED_INBOX, state.clockMs(), peer, firstKey, lastKey, ""));
         }
     }
 

@@ -1,10 +1,10 @@
 package io.peerlink.statemachine.apply.message;
 
 import io.peerlink.statemachine.Conversations;
+import io.peerlink.statemachine.state.DueTask;
 import io.peerlink.statemachine.state.EntryState;
 import io.peerlink.statemachine.state.Marks;
 import io.peerlink.statemachine.state.OpenConversation;
-import io.peerlink.statemachine.state.DueTask;
 import io.peerlink.statemachine.state.Tables;
 import io.peerlink.statemachine.store.KeyCodec;
 import io.peerlink.statemachine.store.Transaction;
@@ -41,8 +41,7 @@ public final class ConversationListMigration {
         }
         if (batch.size() == CONVERSATIONS_MAX) {
             state.taskQueue()
-                    .put(new DueTask(
-                            DueTask.Type.LISTING, state.clockMs(), batch.get(CONVERSATIONS_MAX - 1), 0));
+                    .put(new DueTask(DueTask.Type.LISTING, state.clockMs(), batch.get(CONVERSATIONS_MAX - 1), 0));
         }
         return (long) ROWS_PER_CONVERSATION * batch.size();
     }

@@ -1,10 +1,10 @@
 package io.peerlink.statemachine.apply.message;
 
-import io.peerlink.statemachine.Formats;
 import com.google.protobuf.ByteString;
 import io.peerlink.log.v1.ChatCommand;
 import io.peerlink.log.v1.SendMessage;
 import io.peerlink.state.v1.ShareRecord;
+import io.peerlink.statemachine.Formats;
 import io.peerlink.statemachine.Rejection;
 import io.peerlink.statemachine.state.EntryState;
 import io.peerlink.statemachine.state.InboxShares;

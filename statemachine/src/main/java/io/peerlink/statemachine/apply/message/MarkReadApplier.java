@@ -8,12 +8,12 @@ import io.peerlink.statemachine.Outcome.RequestResult;
 import io.peerlink.statemachine.Rejection;
 import io.peerlink.statemachine.apply.shared.Receipts;
 import io.peerlink.statemachine.apply.shared.RowBudget;
+import io.peerlink.statemachine.state.DueTask;
 import io.peerlink.statemachine.state.Entitlements;
 import io.peerlink.statemachine.state.EntryState;
 import io.peerlink.statemachine.state.Interval;
 import io.peerlink.statemachine.state.Marks;
 import io.peerlink.statemachine.state.OpenConversation;
-import io.peerlink.statemachine.state.DueTask;
 import io.peerlink.statemachine.state.UndeliveredRanges;
 import io.peerlink.statemachine.store.Transaction;
 
@@ -62,8 +62,7 @@ public final class MarkReadApplier {
             if (first <= upTo) {
                 long costLimit = Math.max(1, Math.min(COST_MAX, state.scanBudgetLeft()));
                 sendReceipts(
-                        new DueTask(
-                                DueTask.Type.READING, state.clockMs(), conversation, first, upTo, reader),
+                        new DueTask(DueTask.Type.READING, state.clockMs(), conversation, first, upTo, reader),
                         (int) costLimit);
             }
             state.chargeScan(1 + rows.takeCost());

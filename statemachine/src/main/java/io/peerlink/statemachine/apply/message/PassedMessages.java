@@ -1,9 +1,9 @@
 package io.peerlink.statemachine.apply.message;
 
-import io.peerlink.statemachine.Formats;
 import io.peerlink.state.v1.MessageSpan;
 import io.peerlink.state.v1.ReceiptKind;
 import io.peerlink.statemachine.Conversations;
+import io.peerlink.statemachine.Formats;
 import io.peerlink.statemachine.apply.shared.Receipts;
 import io.peerlink.statemachine.state.Entitlements;
 import io.peerlink.statemachine.state.EntryState;

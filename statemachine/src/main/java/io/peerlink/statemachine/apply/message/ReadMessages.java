@@ -1,10 +1,10 @@
 package io.peerlink.statemachine.apply.message;
 
 import io.peerlink.state.v1.MessageRun;
+import io.peerlink.statemachine.state.DueTask;
 import io.peerlink.statemachine.state.Entitlements;
 import io.peerlink.statemachine.state.EntryState;
 import io.peerlink.statemachine.state.Interval;
-import io.peerlink.statemachine.state.DueTask;
 import io.peerlink.statemachine.state.StoredRun;
 import io.peerlink.statemachine.state.UndeliveredRanges;
 import java.util.ArrayList;

@@ -8,8 +8,8 @@ import io.peerlink.statemachine.Formats;
 import io.peerlink.statemachine.Rejection;
 import io.peerlink.statemachine.apply.shared.RowBudget;
 import io.peerlink.statemachine.apply.shared.ScheduleEndings;
-import io.peerlink.statemachine.state.EntryState;
 import io.peerlink.statemachine.state.DueTask;
+import io.peerlink.statemachine.state.EntryState;
 import io.peerlink.statemachine.state.Schedules;
 import io.peerlink.statemachine.state.Tables;
 import io.peerlink.statemachine.store.KeyCodec;
@@ -91,8 +91,7 @@ public final class ScheduleRevocation {
                                                         .setResumeAt(ByteString.copyFrom(row.key()))
                                                         .build());
                                 state.taskQueue()
-                                        .put(new DueTask(
-                                                DueTask.Type.REVOCATION, state.clockMs(), sender, token));
+                                        .put(new DueTask(DueTask.Type.REVOCATION, state.clockMs(), sender, token));
                                 return false;
                             }
                             long id = row.lastNumber();

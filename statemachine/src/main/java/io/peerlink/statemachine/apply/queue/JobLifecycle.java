@@ -9,13 +9,13 @@ import io.peerlink.state.v1.ReceiptEntry;
 import io.peerlink.state.v1.ReceiptKind;
 import io.peerlink.statemachine.Formats;
 import io.peerlink.statemachine.apply.shared.Receipts;
+import io.peerlink.statemachine.state.DueTask;
 import io.peerlink.statemachine.state.EntryState;
 import io.peerlink.statemachine.state.FailureReasons;
 import io.peerlink.statemachine.state.Interval;
 import io.peerlink.statemachine.state.JobRange;
 import io.peerlink.statemachine.state.OpenConversation;
 import io.peerlink.statemachine.state.OpenQueue;
-import io.peerlink.statemachine.state.DueTask;
 import java.util.OptionalLong;
 
 /**
@@ -186,8 +186,7 @@ public final class JobLifecycle {
 
     /** Schedules {@link #applyDue} for these jobs. The task is never cancelled, and may find nothing to do. */
     void checkAt(long timeMs, Interval jobs) {
-        state.taskQueue()
-                .put(new DueTask(DueTask.Type.JOBS, timeMs, queue.name(), jobs.first(), jobs.last(), ""));
+        state.taskQueue().put(new DueTask(DueTask.Type.JOBS, timeMs, queue.name(), jobs.first(), jobs.last(), ""));
     }
 
     private boolean mustEnd(JobRange row) {

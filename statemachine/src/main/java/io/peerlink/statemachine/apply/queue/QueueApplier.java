@@ -17,12 +17,12 @@ import io.peerlink.statemachine.Outcome;
 import io.peerlink.statemachine.Rejection;
 import io.peerlink.statemachine.apply.shared.Callers;
 import io.peerlink.statemachine.apply.shared.RowBudget;
+import io.peerlink.statemachine.state.DueTask;
 import io.peerlink.statemachine.state.EntryState;
 import io.peerlink.statemachine.state.FinalStates;
 import io.peerlink.statemachine.state.Interval;
 import io.peerlink.statemachine.state.JobRange;
 import io.peerlink.statemachine.state.OpenQueue;
-import io.peerlink.statemachine.state.DueTask;
 import org.jspecify.annotations.Nullable;
 
 /** Authorizes and executes queue commands, and runs the queues' timers. */

@@ -2,10 +2,10 @@ package io.peerlink.statemachine.apply.retention;
 
 import io.peerlink.state.v1.ChangedMessageRecord;
 import io.peerlink.statemachine.apply.shared.RowBudget;
+import io.peerlink.statemachine.state.DueTask;
 import io.peerlink.statemachine.state.EntryState;
 import io.peerlink.statemachine.state.Reactions;
 import io.peerlink.statemachine.state.Revisions;
-import io.peerlink.statemachine.state.DueTask;
 import io.peerlink.statemachine.state.StoredMessage;
 import io.peerlink.statemachine.state.Tables;
 import io.peerlink.statemachine.store.KeyCodec;

@@ -1,8 +1,8 @@
 package io.peerlink.statemachine.apply.retention;
 
+import io.peerlink.statemachine.state.DueTask;
 import io.peerlink.statemachine.state.Entitlements;
 import io.peerlink.statemachine.state.Interval;
-import io.peerlink.statemachine.state.DueTask;
 import io.peerlink.statemachine.state.StoredRun;
 import io.peerlink.statemachine.state.UndeliveredRanges;
 import io.peerlink.statemachine.store.Rows;

@@ -2,13 +2,13 @@ package io.peerlink.statemachine.apply.retention;
 
 import io.peerlink.statemachine.Formats;
 import io.peerlink.statemachine.apply.shared.RowBudget;
+import io.peerlink.statemachine.state.DueTask;
 import io.peerlink.statemachine.state.EntryState;
 import io.peerlink.statemachine.state.Interval;
 import io.peerlink.statemachine.state.JobRange;
 import io.peerlink.statemachine.state.OpenQueue;
 import io.peerlink.statemachine.state.Participants;
 import io.peerlink.statemachine.state.Participants.Participant;
-import io.peerlink.statemachine.state.DueTask;
 import io.peerlink.statemachine.state.StoredRun;
 import io.peerlink.statemachine.state.Tables;
 import io.peerlink.statemachine.store.KeyCodec;
@@ -48,7 +48,8 @@ public final class HistoryTrimming {
         }
         budget.chargeFor(row);
         StoredRun run = new StoredRun(row);
-        OpenQueue queue = state.entry().reached(Formats.QUEUES_AND_CHAT) ? state.queues().find(due.name()) : null;
+        OpenQueue queue =
+                state.entry().reached(Formats.QUEUES_AND_CHAT) ? state.queues().find(due.name()) : null;
         DueTask next = queue == null ? nextCheck(due, run, retainedMs) : trimJobs(queue, due, run, retainedMs);
         if (next != null) {
             state.taskQueue().put(next);

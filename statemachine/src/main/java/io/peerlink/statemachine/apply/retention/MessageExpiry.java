@@ -3,12 +3,12 @@ package io.peerlink.statemachine.apply.retention;
 import io.peerlink.state.v1.ReceiptKind;
 import io.peerlink.statemachine.apply.shared.Receipts;
 import io.peerlink.statemachine.apply.shared.RowBudget;
+import io.peerlink.statemachine.state.DueTask;
 import io.peerlink.statemachine.state.EntryState;
 import io.peerlink.statemachine.state.Interval;
 import io.peerlink.statemachine.state.Marks;
 import io.peerlink.statemachine.state.Participants;
 import io.peerlink.statemachine.state.Participants.Participant;
-import io.peerlink.statemachine.state.DueTask;
 import io.peerlink.statemachine.state.StoredRun;
 import io.peerlink.statemachine.state.Tables;
 import io.peerlink.statemachine.state.UndeliveredRanges;
@@ -46,12 +46,7 @@ public final class MessageExpiry {
             run.expiryAfter(upToMs)
                     .ifPresent(next -> state.taskQueue()
                             .put(new DueTask(
-                                    DueTask.Type.EXPIRY,
-                                    next,
-                                    due.name(),
-                                    due.number(),
-                                    DueTask.UNBOUNDED,
-                                    "")));
+                                    DueTask.Type.EXPIRY, next, due.name(), due.number(), DueTask.UNBOUNDED, "")));
         }
         ExpiringMessages messages = new ExpiringMessages(due, run, upToMs);
         Interval whole = new Interval(due.number(), due.number() + run.length() - 1);

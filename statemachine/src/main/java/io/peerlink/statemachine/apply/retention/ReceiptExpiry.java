@@ -3,10 +3,10 @@ package io.peerlink.statemachine.apply.retention;
 import io.peerlink.statemachine.Outcome;
 import io.peerlink.statemachine.apply.message.AdvanceCursorApplier;
 import io.peerlink.statemachine.apply.shared.RowBudget;
+import io.peerlink.statemachine.state.DueTask;
 import io.peerlink.statemachine.state.EntryState;
 import io.peerlink.statemachine.state.InboxRows;
 import io.peerlink.statemachine.state.OpenInbox;
-import io.peerlink.statemachine.state.DueTask;
 import java.time.Duration;
 
 /**

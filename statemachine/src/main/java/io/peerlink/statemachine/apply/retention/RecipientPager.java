@@ -2,9 +2,9 @@ package io.peerlink.statemachine.apply.retention;
 
 import io.peerlink.statemachine.Conversations;
 import io.peerlink.statemachine.apply.shared.RowBudget;
+import io.peerlink.statemachine.state.DueTask;
 import io.peerlink.statemachine.state.EntryState;
 import io.peerlink.statemachine.state.Participants;
-import io.peerlink.statemachine.state.DueTask;
 import java.util.Map;
 import java.util.TreeMap;
 

@@ -2,6 +2,7 @@ package io.peerlink.statemachine.apply.retention;
 
 import io.peerlink.statemachine.Conversations;
 import io.peerlink.statemachine.apply.shared.RowBudget;
+import io.peerlink.statemachine.state.DueTask;
 import io.peerlink.statemachine.state.EntryState;
 import io.peerlink.statemachine.state.Interval;
 import io.peerlink.statemachine.state.Marks;
@@ -9,7 +10,6 @@ import io.peerlink.statemachine.state.OpenConversation;
 import io.peerlink.statemachine.state.Participants;
 import io.peerlink.statemachine.state.Participants.Participant;
 import io.peerlink.statemachine.state.PruneProgress;
-import io.peerlink.statemachine.state.DueTask;
 import io.peerlink.statemachine.state.Tables;
 import io.peerlink.statemachine.state.UndeliveredRanges;
 import io.peerlink.statemachine.store.KeyCodec;
@@ -53,8 +53,7 @@ final class WatermarkPruner {
         }
         boolean inProgress = conversation.forgottenBelow() < conversation.firstSequence();
         conversation.trimmedBelow(oldest(conversation, last + 1));
-        DueTask work =
-                new DueTask(DueTask.Type.RETENTION, retainedMs, run.name(), run.number(), last, "");
+        DueTask work = new DueTask(DueTask.Type.RETENTION, retainedMs, run.name(), run.number(), last, "");
         if (!inProgress && Conversations.isDirect(run.name())) {
             resume(work);
         } else if (!inProgress) {

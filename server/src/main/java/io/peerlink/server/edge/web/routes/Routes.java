@@ -14,9 +14,9 @@ import io.peerlink.server.edge.web.routes.group.ManagedGroupRoutes;
 import io.peerlink.server.edge.web.routes.group.MembershipRoutes;
 import io.peerlink.server.edge.web.routes.message.InboxRoutes;
 import io.peerlink.server.edge.web.routes.message.MessageRoutes;
-import io.peerlink.server.edge.web.routes.message.WithdrawRoutes;
-import io.peerlink.server.edge.web.routes.message.ScheduleRoutes;
 import io.peerlink.server.edge.web.routes.message.ReplyRoutes;
+import io.peerlink.server.edge.web.routes.message.ScheduleRoutes;
+import io.peerlink.server.edge.web.routes.message.WithdrawRoutes;
 import io.peerlink.server.edge.web.routes.operator.InspectionRoutes;
 import io.peerlink.server.edge.web.routes.operator.OperatorRoutes;
 import io.peerlink.server.edge.web.routes.operator.RecoveryRoutes;
@@ -54,7 +54,8 @@ public final class Routes {
                         ReplyRoutes.all(),
                         ChatRoutes.all(),
                         TimelineRoutes.all(),
-                        WithdrawRoutes.all(), ScheduleRoutes.all(),
+                        WithdrawRoutes.all(),
+                        ScheduleRoutes.all(),
                         QueueRoutes.all(),
                         JobRoutes.all(),
                         GroupRoutes.all(),

@@ -15,7 +15,6 @@ import io.peerlink.server.edge.web.http.Route;
 import io.peerlink.server.edge.web.routes.common.Json;
 import io.peerlink.server.edge.web.routes.common.MessageJson;
 import io.peerlink.server.edge.web.routes.message.WithdrawRoutes;
-import io.peerlink.server.edge.web.routes.message.ScheduleRoutes;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 

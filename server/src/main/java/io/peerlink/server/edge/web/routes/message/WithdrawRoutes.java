@@ -1,27 +1,14 @@
 package io.peerlink.server.edge.web.routes.message;
 
-import com.google.gson.JsonObject;
-import io.peerlink.protocol.v1.AcceptedSchedule;
-import io.peerlink.protocol.v1.ErrorCode;
 import io.peerlink.protocol.v1.GetStatusResponse;
-import io.peerlink.protocol.v1.ListScheduledRequest;
-import io.peerlink.protocol.v1.ListScheduledResponse;
 import io.peerlink.protocol.v1.MessageSelection;
-import io.peerlink.protocol.v1.ScheduleSelection;
-import io.peerlink.protocol.v1.ScheduleState;
-import io.peerlink.protocol.v1.ScheduledMessage;
 import io.peerlink.server.edge.api.Operation;
 import io.peerlink.server.edge.api.Operations;
 import io.peerlink.server.edge.web.http.Exchange;
-import io.peerlink.server.edge.web.http.Parameters;
-import io.peerlink.server.edge.web.http.Problem;
 import io.peerlink.server.edge.web.http.Reply;
 import io.peerlink.server.edge.web.http.Route;
-import io.peerlink.server.edge.web.routes.common.Json;
 import io.peerlink.server.edge.web.routes.common.MessageJson;
-import io.peerlink.statemachine.Conversations;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** The routes for cancelling and retracting messages. */

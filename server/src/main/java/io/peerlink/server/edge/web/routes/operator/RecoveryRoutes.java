@@ -13,7 +13,6 @@ import io.peerlink.server.edge.web.http.Parameters;
 import io.peerlink.server.edge.web.http.Reply;
 import io.peerlink.server.edge.web.http.Route;
 import io.peerlink.server.edge.web.routes.common.Json;
-import io.peerlink.server.edge.web.routes.message.WithdrawRoutes;
 import io.peerlink.server.edge.web.routes.message.ScheduleRoutes;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

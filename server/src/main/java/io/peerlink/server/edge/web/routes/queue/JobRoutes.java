@@ -16,8 +16,8 @@ import io.peerlink.server.edge.web.http.Reply;
 import io.peerlink.server.edge.web.http.Route;
 import io.peerlink.server.edge.web.routes.common.Json;
 import io.peerlink.server.edge.web.routes.common.MessageJson;
-import io.peerlink.server.edge.web.routes.message.WithdrawRoutes;
 import io.peerlink.server.edge.web.routes.message.ScheduleRoutes;
+import io.peerlink.server.edge.web.routes.message.WithdrawRoutes;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
