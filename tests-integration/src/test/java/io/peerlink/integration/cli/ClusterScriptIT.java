@@ -4,15 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.peerlink.client.identity.Fingerprint;
 import io.peerlink.client.identity.KnownRouters;
+import io.peerlink.integration.support.ClusterPorts;
 import io.peerlink.integration.support.Distribution;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -52,24 +50,8 @@ final class ClusterScriptIT {
         assertThat(directory).doesNotExist();
     }
 
-    /** Returns a base port whose client, Raft, web and monitoring ports are all free. They lie below those of {@code LocalPorts}. */
     private static int freeBase() {
-        return new Random()
-                .ints(10_100, 11_600)
-                .filter(ClusterScriptIT::isFree)
-                .findFirst()
-                .orElseThrow();
-    }
-
-    private static boolean isFree(int base) {
-        for (int beside : List.of(1, 2, 3, 11, 12, 13, 21, 22, 23, 81, 82, 83)) {
-            try (ServerSocket socket = new ServerSocket(base + beside, 1, InetAddress.getLoopbackAddress())) {
-                assertThat(socket.isBound()).isTrue();
-            } catch (IOException e) {
-                return false;
-            }
-        }
-        return true;
+        return ClusterPorts.freeBase(10_100, 11_600);
     }
 
     private record Ended(int status, String output) {}
