@@ -12,11 +12,15 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 
 /** Waits for a cluster that is down or behind a slow link. */
 public final class ClusterWait {
     /** How long a long-running command waits before it prints a notice. */
     public static final Duration QUIET = Duration.ofSeconds(2);
+
+    /** How long it waits before it reports why. Until then, the cause may only be this process's slow start on a busy machine. */
+    private static final Duration UNEXPLAINED = Duration.ofSeconds(10);
 
     private static final Duration POLL = Duration.ofMillis(200);
 
@@ -40,6 +44,12 @@ public final class ClusterWait {
 
     /** Repeats an attempt while it fails with UNAVAILABLE. The attempt must block, preferably for the time that it is given. */
     static <T> Optional<T> untilAvailable(Function<Duration, T> attempt, Future<?> stop) {
+        return untilAvailable(attempt, stop, System::nanoTime);
+    }
+
+    static <T> Optional<T> untilAvailable(Function<Duration, T> attempt, Future<?> stop, LongSupplier nanoTime) {
+        long start = nanoTime.getAsLong();
+        boolean explained = false;
         for (boolean reported = false; !stop.isDone(); reported = true) {
             try {
                 T result = attempt.apply(reported ? POLL : QUIET);
@@ -52,7 +62,11 @@ public final class ClusterWait {
                     throw e;
                 }
                 if (!reported) {
-                    System.err.println("note: waiting for the cluster: "
+                    System.err.println("note: waiting for the cluster");
+                }
+                if (!explained && nanoTime.getAsLong() - start >= UNEXPLAINED.toNanos()) {
+                    explained = true;
+                    System.err.println("note: still waiting for the cluster: "
                             + TerminalText.neutralise(String.valueOf(e.getMessage())));
                 }
             }
