@@ -147,7 +147,8 @@ public final class ReplicatedStateMachine extends BaseStateMachine implements Ch
         waiters.advance(appliedIndex());
         LOGGER.info(
                 "state opened {}",
-                newest.map(found -> "from checkpoint " + found.directory()).orElse("empty"));
+                newest.map(found -> "from checkpoint " + found.directory())
+                        .orElse("without a checkpoint; the log is replayed from its start"));
     }
 
     @Override

@@ -2,6 +2,10 @@ package io.peerlink.server.raft.snapshot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import com.google.protobuf.ByteString;
 import io.peerlink.log.v1.Batch;
 import io.peerlink.log.v1.Command;
@@ -34,11 +38,14 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
+import org.slf4j.LoggerFactory;
 
 /**
  * Verifies with JFR events that a checkpoint is synced when it is opened. Ratis does not sync a received checkpoint, and later checkpoints
  * do not sync the tables that they share with it.
  */
+@Isolated("reads a shared logger")
 final class ReceivedCheckpointTest {
     @TempDir
     private Path directory;
@@ -150,5 +157,26 @@ final class ReceivedCheckpointTest {
 
         assertThat(synced).containsAll(all(received));
         assertThat(machine.appliedIndex()).isEqualTo(5);
+    }
+
+    /** The log may still hold every message, so the line must not suggest that the data is gone. */
+    @Test
+    void startWithoutACheckpointSaysThatTheLogIsReplayed() throws IOException {
+        Logger logger = (Logger) LoggerFactory.getLogger(ReplicatedStateMachine.class);
+        Level level = logger.getLevel();
+        ListAppender<ILoggingEvent> events = new ListAppender<>();
+        events.start();
+        logger.addAppender(events);
+        logger.setLevel(Level.INFO);
+        try {
+            start();
+        } finally {
+            logger.setLevel(level);
+            logger.detachAppender(events);
+        }
+
+        assertThat(events.list)
+                .extracting(ILoggingEvent::getFormattedMessage)
+                .contains("state opened without a checkpoint; the log is replayed from its start");
     }
 }
