@@ -2,13 +2,17 @@ package io.peerlink.integration.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.sun.net.httpserver.HttpServer;
 import io.peerlink.client.identity.Fingerprint;
 import io.peerlink.client.identity.KnownRouters;
 import io.peerlink.integration.support.ClusterPorts;
 import io.peerlink.integration.support.Distribution;
 import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -122,6 +126,41 @@ final class ClusterScriptIT {
         assertThat(refused.status()).as(refused.output()).isEqualTo(CONFLICT);
         assertThat(refused.output()).contains("error: CONFLICT router 1 is running without TLS", "bin/cluster stop");
         assertThat(run("status").status()).as("nothing changed").isEqualTo(OK);
+    }
+
+    /** The router is an idle script, and the test answers its health check. */
+    @Test
+    void waitsForARouterThatIsSlowToBecomeReady() throws IOException, InterruptedException {
+        Path bin = Files.createDirectory(scratch.resolve("bin"));
+        Path script = Files.copy(
+                Distribution.checkout().resolve("bin/cluster"),
+                bin.resolve("cluster"),
+                StandardCopyOption.COPY_ATTRIBUTES);
+        Files.writeString(bin.resolve("launch.sh"), "find_distribution() { :; }\nfind_java() { :; }\n");
+        Path router = Files.writeString(bin.resolve("peerlink-server"), "#!/bin/sh\nwhile sleep 1; do :; done\n");
+        assertThat(router.toFile().setExecutable(true)).isTrue();
+        Files.writeString(Files.createDirectory(directory).resolve("base-port"), String.valueOf(base));
+
+        long readyAt = System.nanoTime() + TimeUnit.SECONDS.toNanos(13);
+        HttpServer health = HttpServer.create(new InetSocketAddress("127.0.0.1", base + 81), 0);
+        health.createContext("/readyz", exchange -> {
+            try (exchange) {
+                byte[] body = "{\"serving\":true}".getBytes(StandardCharsets.UTF_8);
+                exchange.sendResponseHeaders(System.nanoTime() - readyAt < 0 ? 503 : 200, body.length);
+                exchange.getResponseBody().write(body);
+            }
+        });
+        health.start();
+        try {
+            Ended restarted = run(script.toString(), List.of("restart", "1", "--dir", directory.toString()));
+            assertThat(restarted.status()).as(restarted.output()).isEqualTo(OK);
+            assertThat(restarted.output()).doesNotContain("not ready yet");
+            assertThat(System.nanoTime() - readyAt)
+                    .as("the time since the router became ready")
+                    .isNotNegative();
+        } finally {
+            health.stop(0);
+        }
     }
 
     /** Ratis remembers the old ports, which are now closed. */
