@@ -48,9 +48,9 @@ final class GuideIT {
             "(?<=\"cursor\": \")[^\"]+",
             "(?<=leader is router | n)[1-3]\\b"));
 
-    /** The command line and {@code bin/cluster} print these lines on a busy machine. */
+    /** The command line prints these lines on a busy machine. */
     private static final Pattern SLOW_START =
-            Pattern.compile("(?m)^(note: (waiting for|connected to) the cluster|router . is not ready yet).*\n");
+            Pattern.compile("(?m)^note: (waiting for|still waiting for|connected to) the cluster.*\n");
 
     private final int basePort = ClusterPorts.freeBase(9_200, 9_900);
     private final int pagePort = LocalPorts.reserve();
