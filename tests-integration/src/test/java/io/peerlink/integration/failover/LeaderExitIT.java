@@ -6,6 +6,7 @@ import io.peerlink.cli.local.LocalRouter;
 import io.peerlink.integration.support.SteadyLoad;
 import io.peerlink.integration.support.TestCluster;
 import java.time.Duration;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -15,11 +16,23 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @Tag("long")
 final class LeaderExitIT {
     private static final Duration SILENCE = Duration.ofSeconds(50);
+    private static final int STARTS_MAX = 5;
 
     @RegisterExtension
     static final TestCluster CLUSTER = TestCluster.ofThree()
             .with("raft.election-timeout-min = " + SILENCE.toSeconds() + "s")
-            .with("raft.election-timeout-max = 60s");
+            .with("raft.election-timeout-max = 60s")
+            .manuallyStarted();
+
+    /** Only the first election after a start is prompt. If it fails, for example by a split vote, a restart is faster than the timeout. */
+    @BeforeEach
+    void electTheFirstLeader() {
+        for (int starts = 1; starts < STARTS_MAX && !CLUSTER.hasLeaderWithin(SILENCE.dividedBy(2)); starts++) {
+            CLUSTER.killAll();
+            CLUSTER.routers().forEach(LocalRouter::start);
+        }
+        CLUSTER.startAll();
+    }
 
     @Test
     void closedLeaderPortTriggersAnImmediateElection() {

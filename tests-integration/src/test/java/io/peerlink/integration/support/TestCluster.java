@@ -3,6 +3,7 @@ package io.peerlink.integration.support;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.peerlink.cli.error.CliException;
 import io.peerlink.cli.local.LocalCluster;
 import io.peerlink.cli.local.LocalRouter;
 import io.peerlink.cli.local.OperatorEntry;
@@ -274,6 +275,15 @@ public final class TestCluster
     /** Waits for a ready leader, and returns it. */
     public LocalRouter leader() {
         return cluster().awaitLeader(PATIENCE);
+    }
+
+    public boolean hasLeaderWithin(Duration limit) {
+        try {
+            cluster().awaitLeader(limit);
+            return true;
+        } catch (CliException e) {
+            return false;
+        }
     }
 
     /** Waits for a leader other than this router, and returns it. */
