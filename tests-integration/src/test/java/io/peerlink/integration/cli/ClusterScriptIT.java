@@ -8,6 +8,7 @@ import io.peerlink.client.identity.KnownRouters;
 import io.peerlink.integration.support.ClusterPorts;
 import io.peerlink.integration.support.Distribution;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -142,7 +143,7 @@ final class ClusterScriptIT {
         Files.writeString(Files.createDirectory(directory).resolve("base-port"), String.valueOf(base));
 
         long readyAt = System.nanoTime() + TimeUnit.SECONDS.toNanos(13);
-        HttpServer health = HttpServer.create(new InetSocketAddress("127.0.0.1", base + 81), 0);
+        HttpServer health = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), base + 81), 0);
         health.createContext("/readyz", exchange -> {
             try (exchange) {
                 byte[] body = "{\"serving\":true}".getBytes(StandardCharsets.UTF_8);
