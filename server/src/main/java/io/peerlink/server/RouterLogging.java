@@ -109,6 +109,7 @@ public final class RouterLogging extends ContextAwareBase implements Configurato
         encoder.setWithNanoseconds(false);
         encoder.setWithContext(false);
         encoder.setWithMDC(false);
+        encoder.setWithMarkers(false);
         encoder.setWithMessage(false);
         encoder.setWithArguments(false);
         encoder.setWithFormattedMessage(true);

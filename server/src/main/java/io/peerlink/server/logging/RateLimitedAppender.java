@@ -7,10 +7,12 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.spi.LoggingEvent;
 import ch.qos.logback.classic.spi.ThrowableProxy;
 import ch.qos.logback.core.ConsoleAppender;
+import java.util.List;
 import java.util.function.LongSupplier;
 import java.util.regex.Pattern;
+import org.slf4j.Marker;
 
-/** Writes to the console, and suppresses a line that keeps repeating with other arguments or numbers. Debug lines are not limited. */
+/** Writes to the console, and suppresses a line that keeps repeating with other arguments or numbers. Debug lines and exempt lines are not limited. */
 public final class RateLimitedAppender extends ConsoleAppender<ILoggingEvent> {
     private static final int BURST = 20;
     private static final int KEY_CHARACTERS_MAX = 200;
@@ -24,7 +26,9 @@ public final class RateLimitedAppender extends ConsoleAppender<ILoggingEvent> {
 
     @Override
     protected void append(ILoggingEvent event) {
-        if (!event.getLevel().isGreaterOrEqual(Level.INFO)) {
+        List<Marker> markers = event.getMarkerList();
+        if (!event.getLevel().isGreaterOrEqual(Level.INFO)
+                || (markers != null && markers.contains(RepeatLimiter.EXEMPT))) {
             super.append(event);
             return;
         }

@@ -5,9 +5,14 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import org.slf4j.Marker;
+import org.slf4j.MarkerFactory;
 
 /** Limits how often a log line repeats. Each kind of line has a burst, and then one line per minute. Thread-safe. */
 public final class RepeatLimiter {
+    /** Marks a line that is never suppressed, because operators need every one of its kind after a restore. */
+    public static final Marker EXEMPT = MarkerFactory.getMarker("EXEMPT");
+
     private static final long REFILL_NANOS = TimeUnit.MINUTES.toNanos(1);
     private static final int KINDS_MAX = 1_000;
 

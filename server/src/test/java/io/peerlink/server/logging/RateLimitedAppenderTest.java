@@ -56,6 +56,13 @@ final class RateLimitedAppenderTest {
     }
 
     @Test
+    void doesNotLimitExemptLines() {
+        IntStream.range(0, 100).forEach(i -> logger.info(RepeatLimiter.EXEMPT, "erasing peer user-{}", i));
+
+        assertThat(lines()).hasSize(100);
+    }
+
+    @Test
     void doesNotLimitDebugLines() {
         IntStream.range(0, 100).forEach(i -> logger.debug("step {}", i));
 

@@ -31,6 +31,8 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.Marker;
+import org.slf4j.MarkerFactory;
 
 /** Enforces the dependency rules between modules and packages. */
 final class ArchitectureTest {
@@ -252,8 +254,8 @@ final class ArchitectureTest {
                 .that()
                 .haveNameNotMatching(".*\\.(RouterMain|PeerLinkCli)")
                 .should()
-                .dependOnClassesThat(
-                        resideInAPackage("org.slf4j..").and(not(belongToAnyOf(Logger.class, LoggerFactory.class))))
+                .dependOnClassesThat(resideInAPackage("org.slf4j..")
+                        .and(not(belongToAnyOf(Logger.class, LoggerFactory.class, Marker.class, MarkerFactory.class))))
                 .orShould()
                 .accessTargetWhere(describe(
                         "the method is not in the Logger of SLF4J 1.7",

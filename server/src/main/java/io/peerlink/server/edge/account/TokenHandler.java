@@ -17,6 +17,7 @@ import io.peerlink.server.edge.protocol.RouterException;
 import io.peerlink.server.edge.protocol.TokenMapper;
 import io.peerlink.server.edge.unary.UnaryAdmission;
 import io.peerlink.server.edge.unary.WritePath;
+import io.peerlink.server.logging.RepeatLimiter;
 import io.peerlink.server.submit.CommandBatcher;
 import io.peerlink.statemachine.Outcome;
 import io.peerlink.statemachine.Rejection;
@@ -131,7 +132,7 @@ public final class TokenHandler {
                 .submit(batcher, source, command)
                 .thenApply(revoked -> {
                     // After a restore, operators repeat the revocations that the log shows.
-                    LOGGER.info("revoked token {} of peer {}", ApiTokens.id(id), peer);
+                    LOGGER.info(RepeatLimiter.EXEMPT, "revoked token {} of peer {}", ApiTokens.id(id), peer);
                     return RevokeTokenResponse.getDefaultInstance();
                 });
     }

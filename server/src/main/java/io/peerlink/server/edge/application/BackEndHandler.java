@@ -15,6 +15,7 @@ import io.peerlink.server.edge.protocol.CommandFuture;
 import io.peerlink.server.edge.protocol.Names;
 import io.peerlink.server.edge.protocol.RouterException;
 import io.peerlink.server.edge.unary.WritePath;
+import io.peerlink.server.logging.RepeatLimiter;
 import io.peerlink.server.raft.LinearizableReads;
 import io.peerlink.server.submit.CommandBatcher;
 import io.peerlink.statemachine.Outcome;
@@ -98,6 +99,7 @@ public final class BackEndHandler {
     /** After a restore, operators repeat the erasures and suspensions that the log shows. */
     private static void log(String action, String name, IssuerCaller caller) {
         LOGGER.info(
+                RepeatLimiter.EXEMPT,
                 "{} peer {} at the request of {}",
                 action,
                 name,

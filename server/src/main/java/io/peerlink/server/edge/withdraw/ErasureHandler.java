@@ -15,6 +15,7 @@ import io.peerlink.server.edge.protocol.RouterException;
 import io.peerlink.server.edge.protocol.WithdrawMapper;
 import io.peerlink.server.edge.session.SessionRegistry;
 import io.peerlink.server.edge.unary.WritePath;
+import io.peerlink.server.logging.RepeatLimiter;
 import io.peerlink.server.raft.LinearizableReads;
 import io.peerlink.server.submit.CommandBatcher;
 import io.peerlink.statemachine.Effect;
@@ -101,6 +102,7 @@ public final class ErasureHandler {
                         "repeat the request; the peer's own credential fails once it is erased")
                 .submit(writes.batcher(), source, erasure)
                 .thenAccept(done -> LOGGER.info(
+                        RepeatLimiter.EXEMPT,
                         "erasing peer {} at the request of {}",
                         peer,
                         command.getOperator().isEmpty() ? "the peer" : "operator " + command.getOperator()));
