@@ -14,6 +14,7 @@ import io.peerlink.statemachine.store.ColumnFamily;
 import io.peerlink.statemachine.store.KeyCodec;
 import java.util.Set;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -110,21 +111,17 @@ final class FreeNameTest {
     @Test
     void freeingAGroupWithManyRowsTakesSeveralCommands() {
         String[] names = IntStream.range(0, 1_200).mapToObj(i -> "p" + i).toArray(String[]::new);
-        scenario.apply(IntStream.range(0, names.length)
-                .mapToObj(i -> Commands.register(names[i], Commands.key(names[i])))
-                .toArray(Command[]::new));
+        scenario.peers(names);
         scenario.execute("mallory", Commands.createGroup("big"));
-        scenario.execute(
-                "mallory",
-                IntStream.range(0, names.length)
-                        .mapToObj(i -> Commands.remove("big", names[i], true))
-                        .toArray(Request[]::new));
+        scenario.apply(Stream.of(names)
+                .map(name -> scenario.next(name, Commands.joinGroup("big")))
+                .toArray(Command[]::new));
         scenario.execute("mallory", Commands.delete("big"));
 
         assertThat(scenario.one(free("big"))).isEqualTo(new Outcome.NameFreed(false));
         assertThat(scenario.executeOne("alice", Commands.createGroup("big"))).isEqualTo(refused(Rejection.NAME_TAKEN));
         assertThat(scenario.one(free("big"))).isEqualTo(FREED);
-        assertThat(scenario.rows().getOrDefault(ColumnFamily.BANS, 0)).isZero();
+        assertThat(scenario.rows().getOrDefault(ColumnFamily.TENURES, 0)).isZero();
     }
 
     private void assertNoInvitationIsCounted(String peer, String group) {

@@ -4,6 +4,7 @@ import com.google.protobuf.Empty;
 import com.google.protobuf.MessageLite;
 import io.peerlink.log.v1.ChangeGroup;
 import io.peerlink.state.v1.BanRecord;
+import io.peerlink.state.v1.FloorRecord;
 import io.peerlink.state.v1.GroupRecord;
 import io.peerlink.state.v1.GroupRecordOrBuilder;
 import io.peerlink.state.v1.MemberRecord;
@@ -258,6 +259,12 @@ public final class Groups {
         transaction.delete(Tables.TENURES, KeyCodec.numbered(group, peer, ended.first() - 1));
     }
 
+    /** Returns the number of memberships and bans that {@link #delete} would end. */
+    public int rowsToDelete(String group) {
+        return members(group).size()
+                + (entry.reached(Formats.VERSION_0_5) ? existing(group).getBanned() : 0);
+    }
+
     /** Deletes a group. Its name stays reserved, and its former members still receive their pending messages. */
     public void delete(String group, long untilSequence) {
         List<String> peers = members(group);
@@ -279,6 +286,28 @@ public final class Groups {
         }
         if (entry.reached(Formats.VERSION_0_5)) {
             forgetTitle(group);
+            forgetBans(group);
+            leaveShortPassIfFinished(group, untilSequence);
+        }
+    }
+
+    private void forgetBans(String group) {
+        GroupRecord.Builder record = existing(group);
+        if (record.getBanned() > 0) {
+            deleteRows(Tables.BANS, group, record.getBanned());
+            store(group, record.clearBanned());
+        }
+    }
+
+    /** Removes a deleted group from SHORT_RETENTIONS once nothing is left to trim. The frequent pass would otherwise visit it forever. */
+    public void leaveShortPassIfFinished(String group, long lastSequence) {
+        byte[] key = KeyCodec.name(group);
+        if (transaction.get(Tables.SHORT_RETENTIONS, key) == null) {
+            return;
+        }
+        FloorRecord floor = transaction.get(Tables.FLOORS, key);
+        if (lastSequence < (floor == null ? 1 : floor.getForgottenBelow())) {
+            transaction.delete(Tables.SHORT_RETENTIONS, key);
         }
     }
 

@@ -64,7 +64,9 @@ final class SnapshotQueueView implements QueueView {
     private static List<Summary> all(Rows rows, String afterQueue, int queuesMax) {
         List<Summary> queues = new ArrayList<>();
         rows.scan(Tables.QUEUES, KeyCodec.after(KeyCodec.name(afterQueue)), KeyCodec.endOfNames(), row -> {
-            summary(rows, KeyCodec.nameAt(row.key(), 0)).ifPresent(queues::add);
+            if (!row.value().getDeleted()) {
+                summary(rows, KeyCodec.nameAt(row.key(), 0)).ifPresent(queues::add);
+            }
             return queues.size() < queuesMax;
         });
         return queues;

@@ -23,7 +23,7 @@ public final class ChangeGroupApplier {
     /** One inviter may fill at most a tenth of a peer's invitation list. */
     private static final int INVITER_SHARES = 10;
 
-    /** Once group deletions have ended this many memberships in one log entry, further deletions in that entry are rejected. */
+    /** Once group deletions have ended this many memberships and bans in one log entry, further deletions in that entry are rejected. */
     private static final long ENDED_MAX = 20_000;
 
     private final EntryState state;
@@ -233,7 +233,7 @@ public final class ChangeGroupApplier {
         if (ended >= ENDED_MAX) {
             return Rejection.RATE_LIMITED;
         }
-        ended += state.groups().members(group).size();
+        ended += state.groups().rowsToDelete(group);
         if (state.nameKind(group) == NameKind.QUEUE) {
             new QueueApplier(state).delete(group);
         }

@@ -4,8 +4,10 @@ import io.peerlink.log.v1.ConversationTrim;
 import io.peerlink.log.v1.PeerTrim;
 import io.peerlink.log.v1.TenureTrim;
 import io.peerlink.log.v1.Trim;
+import io.peerlink.state.v1.NameKind;
 import io.peerlink.state.v1.SweepRecord;
 import io.peerlink.state.v1.TenureRecord;
+import io.peerlink.statemachine.Conversations;
 import io.peerlink.statemachine.Formats;
 import io.peerlink.statemachine.Outcome;
 import io.peerlink.statemachine.state.EntryState;
@@ -20,7 +22,7 @@ import io.peerlink.statemachine.store.Transaction;
 import java.util.List;
 
 /**
- * Deletes the rows that the leader's plan names. It reads only the plan counter, the named tenures and the conversations' revisions.
+ * Deletes the rows that the leader's plan names. It reads only the plan counter, the named tenures, and a few rows of each conversation.
  *
  * <p>A late plan is safe because finality is permanent. The counter rejects duplicates, and plans that would overwrite a newer floor.
  */
@@ -59,6 +61,11 @@ public final class TrimApplier {
         trim.getPeersList().forEach(peer -> prune(conversation, peer));
         if (state.entry().reached(Formats.VERSION_0_5)) {
             FinalStates.add(state, conversation, trim.getFinalStatesList());
+            if (!Conversations.isDirect(conversation) && state.nameKind(conversation) == NameKind.DELETED_GROUP) {
+                state.groups()
+                        .leaveShortPassIfFinished(
+                                conversation, state.messages().of(conversation).lastSequence());
+            }
         }
         if (trim.getRunsCount() > 0) {
             long lastRun =

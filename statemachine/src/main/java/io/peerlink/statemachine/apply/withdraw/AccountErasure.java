@@ -170,6 +170,9 @@ final class AccountErasure {
                 if (state.nameKind(group) == NameKind.QUEUE) {
                     new QueueApplier(state).delete(group);
                 }
+                if (state.entry().reached(Formats.VERSION_0_5)) {
+                    budget.charge(state.groups().rowsToDelete(group));
+                }
                 state.groups().delete(group, last);
                 return;
             }
