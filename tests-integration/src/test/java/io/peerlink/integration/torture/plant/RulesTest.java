@@ -30,7 +30,7 @@ final class RulesTest {
                 Class<?> named = Class.forName(place.group(1), false, RulesTest.class.getClassLoader());
                 Stream<String> methods =
                         Arrays.stream(named.getDeclaredMethods()).map(method -> method.getName());
-                assertThat(Stream.concat(methods, Stream.of("<init>")))
+                assertThat(Stream.concat(methods, Stream.of("<init>", "<clinit>")))
                         .as("%s in %s", named, script)
                         .contains(place.group(2));
                 places++;
