@@ -8,6 +8,7 @@ import io.peerlink.cli.local.LocalRouter;
 import io.peerlink.cli.local.RouterPlacement;
 import io.peerlink.client.PeerLinkClient;
 import io.peerlink.client.admin.ClusterAdmin;
+import io.peerlink.client.admin.ClusterClient;
 import io.peerlink.client.admin.RouterInfo.RouterAddress;
 import io.peerlink.client.identity.Identity;
 import io.peerlink.integration.support.Distribution;
@@ -15,6 +16,7 @@ import io.peerlink.integration.support.Scrape;
 import io.peerlink.integration.support.TestCluster;
 import io.peerlink.server.backup.Restore;
 import io.peerlink.server.config.ConfigLoader;
+import io.peerlink.statemachine.Formats;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -54,7 +56,7 @@ final class OverlookedRouterIT {
             listener.join();
             await().atMost(TestCluster.PATIENCE)
                     .until(() -> cluster.info(listener, false).isPresent());
-            cluster.awaitLeader(TestCluster.PATIENCE);
+            awaitNewestFormat(cluster.awaitLeader(TestCluster.PATIENCE));
             new ClusterAdmin(cluster.servers(), TestCluster.PATIENCE)
                     .add(new RouterAddress("l4", listener.clientAddress(), listener.raftAddress(), true));
             awaitReady(listener);
@@ -117,6 +119,14 @@ final class OverlookedRouterIT {
                 .build()
                 .connect()
                 .close();
+    }
+
+    /** A new cluster refuses listeners until its leader has heard from every voter and has raised the log format. */
+    private static void awaitNewestFormat(LocalRouter leader) {
+        try (ClusterClient client = new ClusterClient(TestCluster.PATIENCE)) {
+            await().atMost(TestCluster.PATIENCE)
+                    .until(() -> client.logFormats(leader.clientAddress()).inForce() == Formats.NEWEST);
+        }
     }
 
     private static void awaitReady(LocalRouter router) {
