@@ -67,7 +67,7 @@
         </configuration>
         <executions>
           <execution><id>default</id><configuration><groups>(${suite}) &amp; !parallel &amp; !torture</groups></configuration></execution>
-          <!-- Torture runs and planted bugs, two trials at a time. -->
+          <!-- Torture runs, one at a time, and planted bugs, two at a time. -->
           <execution><id>torture</id><goals><goal>integration-test</goal></goals>
             <configuration>
               <groups>(${suite}) &amp; torture</groups>

@@ -8,14 +8,14 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /**
  * Runs the torture harness without planted bugs. The long run injects every fault that needs no privileges, in an order
  * that the printed seed decides.
  */
 @Tag("torture")
+@Isolated("beside a second trial on two cores, a restarted router does not catch up within the time limits")
 final class TortureIT {
     private static final Duration TIME = Duration.ofSeconds(90);
     /** A peer's pause between two requests. With more load than two cores sustain, a router needs half a minute to recover. */
@@ -49,7 +49,6 @@ final class TortureIT {
             "damaged-checkpoint");
 
     @Test
-    @Execution(ExecutionMode.CONCURRENT)
     @Tag("long")
     void mixOfFaultsViolatesNoInvariant() {
         Trial trial = run(
@@ -61,7 +60,6 @@ final class TortureIT {
     }
 
     @Test
-    @Execution(ExecutionMode.CONCURRENT)
     void shortRunOfCommonFaultsViolatesNoInvariant() {
         List<String> faults =
                 List.of("kill-leader", "kill-client", "pause-leader", "pause-client", "reset-connections");
@@ -73,7 +71,6 @@ final class TortureIT {
      * faults rarely causes this.
      */
     @Test
-    @Execution(ExecutionMode.CONCURRENT)
     @Tag("long")
     void leaderRecoversFromLostAppendResponses() {
         Trial trial = run(Duration.ofSeconds(15), 1, List.of("lost-answers"), Optional.empty());
@@ -81,7 +78,6 @@ final class TortureIT {
     }
 
     @Test
-    @Execution(ExecutionMode.CONCURRENT)
     @Tag("long")
     void trimmingUnderFaultsViolatesNoInvariant() {
         List<String> faults = List.of("kill-leader", "pause-leader", "pause-client", "slow-consumer", "lost-answers");
