@@ -18,8 +18,6 @@ import org.junit.jupiter.api.parallel.Isolated;
 @Isolated("beside a second trial on two cores, a restarted router does not catch up within the time limits")
 final class TortureIT {
     private static final Duration TIME = Duration.ofSeconds(90);
-    /** A peer's pause between two requests. With more load than two cores sustain, a router needs half a minute to recover. */
-    private static final int PACE_MS = 80;
     /** The faults that need neither root nor extra tools, so the test is the same on every machine. The script also runs the others. */
     private static final List<String> FAULTS = List.of(
             "kill-leader",
@@ -95,7 +93,7 @@ final class TortureIT {
                 minute.routers(),
                 0,
                 minute.cast(),
-                PACE_MS,
+                RunPlan.suitablePaceMs(minute.routers()),
                 Duration.ZERO,
                 history,
                 faults,
