@@ -81,6 +81,7 @@ final class StoredDataIT {
         }
     }
 
+    @Tag("extended")
     @ParameterizedTest
     @MethodSource("archives")
     void theBackupRestores(Path archive) throws Exception {
