@@ -129,7 +129,13 @@ record StoredChatCheck(LocalRouter router, JsonObject kept, boolean restored) {
         Tools.require("node");
         WebClient ann = peer("ann");
         String saved = "{\"final\":true} (edited) | second | third | unsent (BAD_TTL)";
-        assertThat(StoredChatData.timeline(Distribution.checkout(), ann.base(), ann.token(), "open", directory))
+        assertThat(SavedTimelines.run(
+                        "saved-timeline.js",
+                        Distribution.checkout(),
+                        ann.base(),
+                        ann.token(),
+                        "open",
+                        directory.resolve(StoredChatData.TIMELINE)))
                 .as("the items before and after the first read")
                 .containsExactly(saved, restored ? saved : saved.replace("third", third() + " (edited)"));
     }

@@ -1,12 +1,8 @@
 package io.peerlink.integration.compatibility;
 
-import io.peerlink.integration.structure.Checkout;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 
 /** The part of the stored data that needs log format 15: edits, reactions, mutes, own retention, order keys and a saved timeline. */
 final class StoredChatData {
@@ -79,33 +75,7 @@ final class StoredChatData {
     }
 
     void saveTimeline(Path distribution, String url, Path directory) throws IOException {
-        timeline(distribution, url, ann, "save", directory);
-    }
-
-    /** Runs a command of {@code saved-timeline.js} with the JavaScript client of a distribution or a checkout, and returns its output. */
-    static List<String> timeline(Path home, String url, String token, String command, Path directory)
-            throws IOException {
-        Process script = new ProcessBuilder(
-                        "node",
-                        "--no-warnings",
-                        "--experimental-websocket",
-                        Checkout.root()
-                                .resolve("tests-integration/js/compatibility/saved-timeline.js")
-                                .toString(),
-                        home.resolve("client/js").toString(),
-                        url,
-                        token,
-                        command,
-                        directory.resolve(TIMELINE).toString())
-                .redirectErrorStream(true)
-                .start();
-        CompletableFuture.delayedExecutor(StoredDataFixture.TIMEOUT.toSeconds(), TimeUnit.SECONDS)
-                .execute(script::destroyForcibly);
-        String output = new String(script.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        if (script.onExit().join().exitValue() != 0) {
-            throw new IOException("cannot " + command + " the timeline: " + output);
-        }
-        return output.lines().toList();
+        SavedTimelines.run("saved-timeline.js", distribution, url, ann, "save", directory.resolve(TIMELINE));
     }
 
     private void react(String token, int message, String key) {

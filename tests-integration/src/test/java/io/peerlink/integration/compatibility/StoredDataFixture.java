@@ -34,7 +34,8 @@ final class StoredDataFixture {
                         directory,
                         1,
                         "limits.ttl = 36500d, retention { history = 36500d, incarnations = 36500d, receipts = 36500d }\n"
-                                + "webhooks.allow = [\"" + webhookOrigin + "\"]\n" + StoredApiData.ISSUER.config())
+                                + "webhooks.allow = [\"" + webhookOrigin + "\"]\n" + StoredApiData.ISSUER.config()
+                                + "\n" + StoredGovernanceData.CONFIG)
                 .withWeb();
     }
 
@@ -99,11 +100,15 @@ final class StoredDataFixture {
             StoredChatData chat = new StoredChatData(api);
             chat.writeBeforeCheckpoint();
             chat.saveTimeline(distribution, cluster.webUrls().get(0), cluster.directory());
+            StoredGovernanceData governance = new StoredGovernanceData(api);
+            governance.writeBeforeCheckpoint(admin);
+            governance.saveTimeline(distribution, cluster.webUrls().get(0), cluster.directory());
             admin.backup(cluster.directory().resolve(BACKUP));
             admin.checkpoint(router.clientAddress());
 
             application.writeAfterCheckpoint(api);
             chat.writeAfterCheckpoint();
+            governance.writeAfterCheckpoint();
             api.writeAfterCheckpoint(cluster.directory());
             alice.send(OutgoingMessage.text("carol", "after the checkpoint"));
             alice.sendAsync(OutgoingMessage.text("bob", "handled, not confirmed"));

@@ -161,6 +161,10 @@ final class StoredDataIT {
         if (kept.has("ann")) {
             new StoredChatCheck(router, kept, restored).run(directory);
         }
+        // Since release 0.5.0.
+        if (kept.has("support")) {
+            new StoredGovernanceCheck(router, kept, restored).run(directory);
+        }
     }
 
     private static List<String> attempts(WebClient owner, int job) {
