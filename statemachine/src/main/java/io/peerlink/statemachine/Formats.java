@@ -35,8 +35,11 @@ public final class Formats {
     /** The format of version 0.5. It adds managed groups, suspension, the rules of issuers and a cursor for receipts, charges edits, records the lineage of tokens, and keeps the final states of trimmed messages. */
     public static final int VERSION_0_5 = 16;
 
+    /** The format of version 0.6. */
+    public static final int VERSION_0_6 = 17;
+
     /** The highest log format that this version reads and writes. */
-    public static final int NEWEST = VERSION_0_5;
+    public static final int NEWEST = VERSION_0_6;
 
     private static final int BASELINE_TABLES = 3;
     private static final int SESSION_DELIVERY_TABLES = 4;
@@ -45,6 +48,7 @@ public final class Formats {
     private static final int APPLICATIONS_TABLES = 7;
     private static final int VERSION_0_4_TABLES = 8;
     private static final int VERSION_0_5_TABLES = 9;
+    private static final int VERSION_0_6_TABLES = 10;
 
     private Formats() {}
 
@@ -105,6 +109,9 @@ public final class Formats {
 
     /** Returns the table format that corresponds to a cluster format. */
     public static int tables(int clusterFormat) {
+        if (clusterFormat >= VERSION_0_6) {
+            return VERSION_0_6_TABLES;
+        }
         if (clusterFormat >= VERSION_0_5) {
             return VERSION_0_5_TABLES;
         }
