@@ -59,6 +59,15 @@ test("a pending item has its content type and headers, and keeps its key", async
   assert.deepEqual(timeline.items.map((item) => [item.key, item.id]), [[key, "alice~bob/1"]]);
 });
 
+test("a pending reaction with a stray joiner counts towards the key without it", async (t) => {
+  const { timeline, read, next } = await open(t);
+  await read(page([{ ...stored(1, "hello", "alice"), reactions: [{ key: "👍", count: 1, mine: false }] }]));
+  const reacting = timeline.react("alice~bob/1", "👍\u200D");
+  assert.deepEqual(timeline.items[0].reactions, [{ key: "👍", count: 2, mine: true }]);
+  (await next(false)).resolve(done());
+  await reacting;
+});
+
 test("changes show at once, and an interrupted one is repeated before the next", async (t) => {
   const { timeline, read, next, calls, texts } = await open(t);
   await read(page([stored(1, "original", "alice")]));

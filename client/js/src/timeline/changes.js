@@ -156,9 +156,10 @@ function reacted(reactions, key, mine) {
 }
 
 /**
- * Routers ignore the normalization form and the variation selectors of a key.
+ * Routers ignore the normalization form, the variation selectors and the stray invisible characters of a key. This removes the common ones.
  * @param {string} key
  */
 function plain(key) {
-  return key.normalize().replace(/\uFE0E|\uFE0F/g, "");
+  const visible = key.replace(/[\u00AD\u061C\u200B\u200E\u200F\u202A-\u202E\u2060-\u206F\uFEFF]|\uFE0E|\uFE0F/g, "");
+  return visible.replace(/([!-~\p{Emoji}])(?:\u200C|\u200D)+$/u, "$1").normalize() || key;
 }

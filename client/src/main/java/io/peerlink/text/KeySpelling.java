@@ -1,6 +1,5 @@
 package io.peerlink.text;
 
-import java.text.Normalizer;
 import java.util.regex.Pattern;
 
 /** The equivalence of order keys, on which routers and workers must agree. */
@@ -13,6 +12,6 @@ public final class KeySpelling {
     public static String canonical(String key) {
         return key.chars().allMatch(c -> c < 0x80)
                 ? key
-                : Normalizer.normalize(EMOJI_SELECTORS.matcher(key).replaceAll(""), Normalizer.Form.NFC);
+                : StableNfc.normalize(EMOJI_SELECTORS.matcher(key).replaceAll(""));
     }
 }

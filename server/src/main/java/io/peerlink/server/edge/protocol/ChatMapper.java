@@ -1,6 +1,5 @@
 package io.peerlink.server.edge.protocol;
 
-import com.google.protobuf.ByteString;
 import io.peerlink.log.v1.ChatCommand;
 import io.peerlink.log.v1.Command;
 import io.peerlink.protocol.v1.ClearReactionRequest;
@@ -20,15 +19,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
-import java.util.regex.Pattern;
 
 /** Validates edits, reactions, mutes and the settings of conversations, and builds their commands. Invalid input throws {@link RouterException}. */
 public final class ChatMapper {
     private static final int TITLE_MAX = 100;
-    private static final int KEY_BYTES_MAX = 64;
     private static final long RETENTION_MS_MIN = 1_000;
-    /** A URL path cannot carry one or two dots as a segment. */
-    private static final Pattern KEY = Pattern.compile("(?!\\.{1,2}$)[^\\p{Z}\\p{Cc}\\x{fffd}]+");
 
     private final ServerConfig.Limits limits;
     private final MessageRetention retention;
@@ -76,12 +71,13 @@ public final class ChatMapper {
     public Command react(Principal caller, SetReactionRequest request) {
         require(request.getRemove() || !storageLow.getAsBoolean(), Rejection.STORAGE_LOW);
         String key = request.getKey();
+        String normalized = normalizedKey(key);
         return build(command(caller, request.getConversation())
                 .setSequence(request.getSequence())
                 .setReact(ChatCommand.React.newBuilder()
                         .setKey(key)
-                        .setNormalizedKey(normalizedKey(key, !request.getRemove()))
-                        .setEmoji(Emoji.isOne(key))
+                        .setNormalizedKey(normalized)
+                        .setEmoji(Emoji.isOne(normalized.isEmpty() ? key : normalized))
                         .setRemove(request.getRemove())));
     }
 
@@ -91,29 +87,20 @@ public final class ChatMapper {
                 .setSequence(request.getSequence())
                 .setClearReaction(ChatCommand.ClearReaction.newBuilder()
                         .setKey(request.getKey())
-                        .setNormalizedKey(normalizedKey(request.getKey(), false))
+                        .setNormalizedKey(normalizedKey(request.getKey()))
                         .setAfterPeer(afterPeer)));
     }
 
-    /**
-     * Validates a reaction's key, and returns its normal form if that differs.
-     *
-     * @param adding false for a removal, which accepts the invisible keys that release 0.4.0 stored
-     */
-    private static String normalizedKey(String key, boolean adding) {
-        if (!isKey(key) || (adding && !(KeyText.isVisible(key) && isKey(KeyText.normalize(key))))) {
+    /** Validates a reaction's key, and returns its normal form if that differs. */
+    private static String normalizedKey(String key) {
+        if (!KeyText.isValid(key)) {
             throw new RouterException(
                     ErrorCode.BAD_REQUEST,
-                    "the key of a reaction must be 1 to 64 bytes of visible text without spaces, control characters or hidden characters, and not . or ..",
+                    "the key of a reaction must be 1 to 64 bytes of UTF-8 without spaces or control characters, and not . or ..",
                     "use an emoji or a short word");
         }
         String normalized = KeyText.normalize(key);
         return normalized.equals(key) ? "" : normalized;
-    }
-
-    private static boolean isKey(String text) {
-        return ByteString.copyFromUtf8(text).size() <= KEY_BYTES_MAX
-                && KEY.matcher(text).matches();
     }
 
     public Command mute(Principal caller, SetMuteRequest request) {

@@ -41,7 +41,7 @@ public final class MetadataMapper {
             return Optional.empty();
         }
         if (send.getOrderKeyBytes().size() > ORDER_KEY_BYTES_MAX
-                || (!send.getOrderKey().isEmpty() && !KeyText.isVisible(send.getOrderKey()))) {
+                || send.getOrderKey().chars().anyMatch(Character::isISOControl)) {
             return Optional.of(Rejection.BAD_ORDER_KEY);
         }
         if (send.getHeadersCount() > HEADERS_MAX) {
