@@ -55,7 +55,8 @@ class ChatCalls:
     async def edit(self, id: str, body: Body, *, content_type: str | None = None) -> datetime | None:
         """Replaces the body of this peer's message, and returns its `edited_at`. Fails with NOT_EDITABLE.
 
-        Text and bytes keep the message's content type by default. A dict or a list makes it application/json.
+        Text and bytes keep the message's content type by default, but text that cannot be of that type becomes
+        text/plain. A dict or a list makes it application/json. The message keeps its headers.
         """
         content, default_type = encode(body)
         given = content_type or (None if isinstance(body, str | bytes) else default_type)

@@ -93,14 +93,17 @@ public final class Chat {
         return new Timeline(SessionClient.fold(conversation), false, queries, opener);
     }
 
-    /** Replaces a message's body with text, and keeps its content type. See {@link #edit(MessageId, byte[], String)}. */
+    /**
+     * Replaces a message's body with text, and keeps its content type. The message becomes plain text if the text cannot be of that type,
+     * such as a note in place of a picture or of JSON. See {@link #edit(MessageId, byte[], String)}.
+     */
     public CompletableFuture<Optional<Instant>> edit(MessageId id, String text) {
         return new Edits(client, queries).edit(id, text.getBytes(StandardCharsets.UTF_8), OutgoingMessage.TEXT, true);
     }
 
     /**
-     * Replaces a message's body, and keeps its content type. Fails with BAD_CONTENT_TYPE if the message is text and the body is not. See
-     * {@link #edit(MessageId, byte[], String)}.
+     * Replaces a message's body, and keeps its content type as {@link #edit(MessageId, String)} does. Fails with BAD_CONTENT_TYPE if the
+     * message is text and the body is not. See {@link #edit(MessageId, byte[], String)}.
      */
     public CompletableFuture<Optional<Instant>> edit(MessageId id, byte[] body) {
         return new Edits(client, queries).edit(id, body, "application/octet-stream", true);
@@ -122,7 +125,7 @@ public final class Chat {
     /**
      * Adds this peer's reaction, unless it exists. Reactions are never sealed. Fails with TOO_MANY_REACTIONS or NOT_EDITABLE.
      *
-     * @param key 1 to 64 bytes of visible text without spaces, and not one or two dots (BAD_REQUEST)
+     * @param key 1 to 64 bytes of text without spaces or control characters, and not one or two dots (BAD_REQUEST)
      */
     public CompletableFuture<Void> react(MessageId id, String key) {
         return setReaction(id, key, false);

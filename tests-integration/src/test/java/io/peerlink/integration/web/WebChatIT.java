@@ -164,6 +164,22 @@ final class WebChatIT {
         assertThat(typist.get("/v1/conversations/typist/messages").column("messages", "content_type"))
                 .containsExactly("application/json", "text/csv; charset=utf-8", "image/png", "text/plain");
         assertThat(typist.get(path + 2).text("text")).isEqualTo("é");
+        for (int n : new int[] {1, 3}) {
+            sender.request("PATCH", path + n, "(removed)", "Content-Type", "application/x-www-form-urlencoded")
+                    .expect(200);
+            assertThat(typist.get(path + n).text("content_type")).isEqualTo("text/plain; charset=utf-8");
+        }
+    }
+
+    @Test
+    void anEditKeepsTheHeaders() {
+        WebClient clerk = web.register("clerk");
+        clerk.send("clerk", "draft", "PeerLink-Header-Topic", "old").expect(201);
+        String message = "/v1/conversations/clerk/messages/1";
+
+        clerk.request("PATCH", message, "final", "PeerLink-Header-Topic", "new").expect(200);
+
+        assertThat(clerk.get(message).json().get("headers")).hasToString("{\"topic\":\"old\"}");
     }
 
     @Test
