@@ -91,18 +91,14 @@ public final class WorkQueue {
                 .build());
     }
 
-    /** Joins the queue like {@link PeerLinkClient#joinGroup}, but also succeeds if this peer is already a member. Fails with NOT_A_QUEUE for a group. */
+    /** Joins the queue like {@link PeerLinkClient#joinGroup}, but also succeeds if this peer is already a member. */
     public CompletableFuture<Void> join() {
-        // The request to join would also accept a plain group.
-        return Groups.recover(info(), ErrorCode.NOT_A_MEMBER, () -> Groups.joinUnlessMember(client, name));
+        return Groups.joinUnlessMember(client, name);
     }
 
     /** Leaves the queue. Fails with LAST_OWNER. */
     public CompletableFuture<Void> leave() {
-        // An invited peer is not a member yet, and declines by leaving.
-        return Groups.recover(info(), ErrorCode.NOT_A_MEMBER, () -> CompletableFuture.completedFuture(null))
-                .thenCompose(isQueue -> client.leaveGroup(name))
-                .thenApply(change -> null);
+        return client.leaveGroup(name).thenApply(change -> null);
     }
 
     /** Returns the queue's settings and counts. */

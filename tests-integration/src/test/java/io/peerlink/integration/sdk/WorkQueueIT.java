@@ -96,13 +96,14 @@ final class WorkQueueIT extends SdkFixture {
     }
 
     @Test
-    void aQueueHandleNeitherJoinsNorLeavesAGroup() {
-        PeerLinkClient owner = connect("plain-owner");
-        owner.createGroup("plain-group").join();
+    void aQueueHandleJoinsAndLeavesAGroup() {
+        connect("plain-owner").createGroup("plain-group").join();
+        PeerLinkClient guest = connect("plain-guest");
 
-        assertThat(failureOf(connect("plain-guest").queue("plain-group").join()))
-                .isEqualTo(ErrorCode.NOT_A_QUEUE);
-        assertThat(failureOf(owner.queue("plain-group").leave())).isEqualTo(ErrorCode.NOT_A_QUEUE);
+        guest.queue("plain-group").join().join();
+        assertThat(failureOf(guest.joinGroup("plain-group"))).isEqualTo(ErrorCode.ALREADY_A_MEMBER);
+        guest.queue("plain-group").leave().join();
+        assertThat(failureOf(guest.leaveGroup("plain-group"))).isEqualTo(ErrorCode.NOT_A_MEMBER);
     }
 
     @Test

@@ -7,6 +7,8 @@ import io.peerlink.integration.support.InProcessRouter;
 import io.peerlink.integration.support.TestCluster;
 import io.peerlink.integration.support.web.WebClient;
 import io.peerlink.integration.support.web.WebResponse;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -168,8 +170,8 @@ final class WebInteractionIT {
         assertThat(eli.get(message).column("reactions", "key", "count")).containsExactly("👍 2", "café 2");
         eve.delete(message + "/reactions/" + THUMB + EMOJI_STYLE).expect(204);
         assertThat(eve.get(message).column("reactions", "count", "mine")).containsExactly("1 false", "2 true");
-        Stream.of(EMOJI_STYLE, "%E2%80%8B", "%E3%85%A4", "a%E2%80%AEb")
-                .forEach(key -> eve.put(message + "/reactions/" + key, "").expect(400, "BAD_REQUEST"));
+        eve.put(message + "/reactions/" + THUMB + "%E2%80%8D", "").expect(204);
+        assertThat(eve.get(message).column("reactions", "key", "count")).containsExactly("👍 2", "café 2");
     }
 
     @Test
@@ -185,13 +187,31 @@ final class WebInteractionIT {
     }
 
     @Test
-    void invalidTextInAUrlIsRefused() {
+    void anOrderKeyCanHaveInvisibleCharacters() {
         WebClient gil = web.register("gil");
-        create("queues", "strict", "", gil);
+        create("queues", "scripts", "", gil);
+        List<String> keys = List.of("\u0d28\u0d4d\u200d", "\u0647\u200c12", "\u200fa", "\ufeffa", "a\u00ad", " ");
 
-        Stream.of("%E9", "%E2%80%8B", "%20", "%EF%BF%BD")
-                .forEach(key -> gil.send("strict?order_key=" + key, "job").expect(400, "BAD_REQUEST"));
-        assertThat(gil.post("/v1/queues/strict/leases?instance=%E9", "")
+        for (String key : keys) {
+            String target = "scripts?order_key=" + URLEncoder.encode(key, StandardCharsets.UTF_8);
+            gil.send(target, "first").expect(201);
+            gil.send(target, "second").expect(201);
+        }
+
+        assertThat(gil.post("/v1/queues/scripts/leases?max=20", "").column("jobs", "order_key"))
+                .isEqualTo(keys);
+    }
+
+    @Test
+    void bytesThatAreNotUtf8AreReplacedInAQueryAndRefusedInAPath() {
+        WebClient gus = web.register("gus");
+        create("queues", "latin", "", gus);
+
+        gus.send("latin?order_key=caf%E9", "job").expect(201);
+
+        assertThat(gus.post("/v1/queues/latin/leases?instance=%E9", "").column("jobs", "order_key"))
+                .containsExactly("caf\ufffd");
+        assertThat(gus.delete("/v1/issuers/shop/users/m%FCller")
                         .expect(400, "BAD_REQUEST")
                         .body())
                 .contains("UTF-8");
@@ -234,30 +254,35 @@ final class WebInteractionIT {
     }
 
     @Test
-    void theRoutesOfAQueueDoNotActOnAGroup() {
+    void theRoutesOfAQueueActOnAGroupButDoNotDeleteIt() {
         WebClient kai = web.register("kai");
+        WebClient kim = web.register("kim");
         create("groups", "plain", "", kai);
-        create("groups", "closed", ",'private':true", kai);
-        assertThat(web.register("kit").post("/v1/queues/closed/join", "").body())
-                .contains("NOT_A_QUEUE");
 
-        Stream.of(
-                        web.register("kim").post("/v1/queues/plain/join", ""),
-                        kai.put("/v1/queues/plain/bans/kim", ""),
-                        kai.get("/v1/queues/plain/members"),
-                        kai.delete("/v1/queues/plain"))
-                .forEach(response -> assertThat(response.body()).contains("NOT_A_QUEUE"));
+        kim.post("/v1/queues/plain/join", "").expect(204);
+        assertThat(kai.get("/v1/queues/plain/members").column("members", "peer"))
+                .containsExactly("kai", "kim");
+        kim.post("/v1/queues/plain/leave", "").expect(204);
+        kai.put("/v1/queues/plain/bans/kim", "").expect(204);
+        kai.delete("/v1/queues/plain").expect(400, "NOT_A_QUEUE");
 
         assertThat(kai.get("/v1/groups/plain/members").column("members", "peer"))
                 .containsExactly("kai");
     }
 
     @Test
-    void aMuteCannotEndInThePast() {
+    void aPastTimeEndsAMute() {
         WebClient lea = web.register("lea");
         create("groups", "noisy", "", lea);
+        lea.send("noisy", "hello").expect(201);
 
-        lea.put("/v1/conversations/noisy/mute", "{'until':'2020-01-01T00:00:00Z'}")
-                .expect(400, "BAD_REQUEST");
+        for (String past : List.of("2020-01-01T00:00:00Z", "1970-01-01T00:00:00Z")) {
+            lea.put("/v1/conversations/noisy/mute", "{}").expect(204);
+            assertThat(lea.get("/v1/conversations").column("conversations", "muted"))
+                    .containsExactly("true");
+            lea.put("/v1/conversations/noisy/mute", "{'until':'" + past + "'}").expect(204);
+            assertThat(lea.get("/v1/conversations").column("conversations", "muted"))
+                    .containsExactly("false");
+        }
     }
 }

@@ -17,7 +17,6 @@ import io.peerlink.server.edge.web.routes.common.CredentialChecks;
 import io.peerlink.server.edge.web.routes.common.Json;
 import io.peerlink.server.edge.web.routes.message.MessageRoutes;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** The routes for the conversation list, mutes, typing, presence and the stream of signals. */
@@ -56,12 +55,10 @@ public final class ChatRoutes {
     }
 
     private static CompletableFuture<Reply> mute(Exchange exchange) {
-        Optional<Long> untilMs = exchange.fields().time("until");
-        if (untilMs.isPresent() && untilMs.get() <= System.currentTimeMillis()) {
-            throw Problem.badRequest(
-                    "the field until is in the past", "choose a later time, or end a mute with DELETE");
-        }
-        return setMute(exchange, SetMuteRequest.newBuilder().setMuted(true).setUntilMs(untilMs.orElse(0L)));
+        // A past time ends the mute. In the protocol, 0 means that the mute never ends.
+        long untilMs =
+                exchange.fields().time("until").map(ms -> Math.max(1, ms)).orElse(0L);
+        return setMute(exchange, SetMuteRequest.newBuilder().setMuted(true).setUntilMs(untilMs));
     }
 
     private static CompletableFuture<Reply> setMute(Exchange exchange, SetMuteRequest.Builder request) {

@@ -39,12 +39,7 @@ public final class MembershipRoutes {
 
     /** Returns the routes below {@code /v1/groups/{group}} or {@code /v1/queues/{queue}}, for the kind "group" or "queue". */
     public static List<Route> of(String kind) {
-        List<Route> routes = new MembershipRoutes(kind, false).ofPeers();
-        return kind.equals("queue")
-                ? routes.stream()
-                        .map(route -> route.after(MembershipRoutes::requireNoGroup))
-                        .toList()
-                : routes;
+        return new MembershipRoutes(kind, false).ofPeers();
     }
 
     /** Returns the routes below {@code /v1/cluster/groups/{group}}, with which an operator administers a managed group. */
@@ -55,7 +50,10 @@ public final class MembershipRoutes {
                 .toList();
     }
 
-    /** The protocol's requests accept both kinds. Every other refusal is left to the request itself, such as that of a peer's name. */
+    /**
+     * The protocol's requests accept both kinds, but a caller that deletes a queue must not lose a group. Every other refusal is left to the
+     * request itself, such as that of a peer's name.
+     */
     private static CompletableFuture<?> requireNoGroup(Exchange exchange) {
         GetGroupRequest request =
                 GetGroupRequest.newBuilder().setGroup(exchange.path("queue")).build();
@@ -93,11 +91,12 @@ public final class MembershipRoutes {
     }
 
     private Stream<Route> administration(String... fieldsOfRole) {
+        Route delete = Route.of(
+                operation("DELETE", ""),
+                exchange ->
+                        change(exchange, ChangeGroup.newBuilder().setDelete(ChangeGroup.Delete.getDefaultInstance())));
         return Stream.of(
-                Route.of(
-                        operation("DELETE", ""),
-                        exchange -> change(
-                                exchange, ChangeGroup.newBuilder().setDelete(ChangeGroup.Delete.getDefaultInstance()))),
+                kind.equals("queue") ? delete.after(MembershipRoutes::requireNoGroup) : delete,
                 Route.of(operation("GET", "/members"), this::members).withQuery("after", "limit"),
                 Route.of(operation("PUT", "/members/{peer}"), this::setRole).withFields(fieldsOfRole),
                 Route.of(operation("DELETE", "/members/{peer}"), exchange -> remove(exchange, false)),
