@@ -16,6 +16,7 @@ import io.peerlink.server.config.ServerConfig.RouterAddress;
 import io.peerlink.server.config.ServerConfig.Tls;
 import io.peerlink.server.config.ServerConfig.TlsVersion;
 import io.peerlink.server.config.ServerConfig.Web;
+import io.peerlink.statemachine.MemoryBudget;
 import io.peerlink.text.Durations;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
@@ -213,7 +214,7 @@ final class ConfigReader {
                 (int) number("raft.batches-in-flight", 1, 64),
                 (int) bytes("raft.batch-bytes", KIB, MIB),
                 (int) number("raft.batch-commands", 1, 10_000),
-                bytes("raft.waiting-bytes", MIB, 4096L * MIB),
+                MemoryBudget.fit(bytes("raft.waiting-bytes", MIB, 4096L * MIB), 64L * MIB),
                 (int) number("raft.checkpoint-entries", 100, 100_000_000),
                 bytes("raft.checkpoint-bytes", MIB, 64L * 1024 * MIB),
                 (int) number("raft.keep-entries", 0, 100_000_000),
@@ -275,7 +276,7 @@ final class ConfigReader {
                 (int) number("connections.calls", 1, 100_000),
                 (int) number("connections.resets-per-minute", 1, 1_000_000),
                 (int) number("connections.control-frames-per-second", 0, 1_000_000),
-                bytes("connections.half-request-bytes", 0, 64L * 1024 * MIB),
+                MemoryBudget.fit(bytes("connections.half-request-bytes", 0, 64L * 1024 * MIB), 128L * MIB),
                 (int) bytes("connections.header-bytes", KIB, MIB),
                 duration("connections.handshake-timeout", Duration.ofMillis(100), Duration.ofMinutes(5)),
                 duration("connections.idle", Duration.ofSeconds(1), Duration.ofDays(365)),

@@ -11,7 +11,7 @@ import java.util.function.Predicate;
  * <p>The cache outlives entries but is derived from the tables, so it can start empty after a restart. Apply thread only.
  */
 public final class SharedInboxCache {
-    private static final long PEERS_MAX = MemoryBudget.scale(32_768);
+    private static final long PEERS_MAX = MemoryBudget.scaleInHeap(32_768);
 
     private final Map<String, Boolean> shared = new LinkedHashMap<>(16, 0.75f, true);
 

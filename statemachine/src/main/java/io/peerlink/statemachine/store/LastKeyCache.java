@@ -17,7 +17,7 @@ final class LastKeyCache {
     /**
      * Exceeds the default group size limit, because a pass over more members than the cache holds would never hit. About 5 MB per table.
      */
-    private static final int PREFIXES_PER_TABLE_MAX = Math.toIntExact(MemoryBudget.scale(32_768));
+    private static final int PREFIXES_PER_TABLE_MAX = Math.toIntExact(MemoryBudget.scaleInHeap(32_768));
 
     /** The cached tables. Their keys consist of a prefix and a number. */
     private final Map<ColumnFamily, Map<RowKey, Last>> tables = new EnumMap<>(ColumnFamily.class);

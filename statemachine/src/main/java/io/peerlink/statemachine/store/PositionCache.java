@@ -17,7 +17,7 @@ final class PositionCache {
     static final int POSITIONS_MAX = 32;
 
     /** A prefix takes at most 600 bytes, so this is about 5 MB. */
-    private static final int PREFIXES_MAX = Math.toIntExact(MemoryBudget.scale(8_192));
+    private static final int PREFIXES_MAX = Math.toIntExact(MemoryBudget.scaleInHeap(8_192));
 
     private final Map<RowKey, Window> windows = new LruCache<>(PREFIXES_MAX);
     private boolean isUncommitted;

@@ -24,7 +24,7 @@ final class RowCache {
     RowCache() {
         for (ColumnFamily family : ColumnFamily.values()) {
             if (budget(family) > 0) {
-                tables.put(family, new CachedTable(MemoryBudget.scale(budget(family))));
+                tables.put(family, new CachedTable(MemoryBudget.scaleInHeap(budget(family))));
             }
         }
     }

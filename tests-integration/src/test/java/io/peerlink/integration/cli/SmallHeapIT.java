@@ -15,25 +15,25 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A router works with a heap below the default, or the start script refuses that heap. */
+/** A router works with a heap below the default. */
 @Tag("parallel")
 @Tag("extended")
 final class SmallHeapIT {
     @TempDir
     private Path scratch;
 
-    @Test
-    void theSmallestHeapCarriesLoad() throws Exception {
+    @ParameterizedTest
+    @ValueSource(strings = {"-Xmx96m", "-Xmx256m"})
+    void aSmallHeapCarriesLoad(String heap) throws Exception {
         RouterPlacement place = new RouterPlacement(
                 RouterPlacement.LOOPBACK.host(),
                 List.of(),
-                Map.of("PEERLINK_JAVA_OPTS", "-XX:TieredStopAtLevel=1 -Xmx256m"));
+                Map.of("PEERLINK_JAVA_OPTS", "-XX:TieredStopAtLevel=1 " + heap));
         try (LocalCluster cluster = LocalCluster.prepare(Distribution.home(), scratch, List.of(place), "")) {
             cluster.start();
             LocalRouter router = cluster.awaitLeader(TestCluster.PATIENCE);
@@ -54,6 +54,7 @@ final class SmallHeapIT {
     @CsvSource(delimiter = '|', textBlock = """
             -Xmx768m                     | 256
             -Xmx512m                     | 256
+            -Xmx96m                      | 32
             -Xmx300M                     | 100
             -Xmx1g -Xmx262144k           | 85
             -XX:MaxHeapSize=268435456    | 85
@@ -67,8 +68,8 @@ final class SmallHeapIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"-Xmx255m", "-Xmx1g -XX:MaxHeapSize=64M"})
-    void aSmallerHeapIsRefusedWithTheCause(String options) throws Exception {
-        assertThat(help(options).assertStatus(2).errors()).contains("error: USAGE", "heap", "at least 256 MiB");
+    void aHeapBelow256MibGetsAWarning(String options) throws Exception {
+        assertThat(help(options).assertStatus(0).errors()).contains("warning: the heap", "below 256 MiB");
     }
 
     private CommandResult help(String options) throws IOException, InterruptedException {

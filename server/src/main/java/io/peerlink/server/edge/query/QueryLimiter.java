@@ -1,5 +1,6 @@
 package io.peerlink.server.edge.query;
 
+import io.peerlink.statemachine.MemoryBudget;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -15,7 +16,7 @@ final class QueryLimiter {
     /** The default limit of concurrent calls on one connection. */
     static final int PER_PEER_MAX = 100;
 
-    static final long ANSWER_BYTES_MAX = 64L << 20;
+    static final long ANSWER_BYTES_MAX = MemoryBudget.fit(64L << 20);
 
     private final Map<String, Peer> byPeer = new HashMap<>();
     private long bytes;

@@ -22,6 +22,7 @@ import io.peerlink.server.edge.session.SessionTransport;
 import io.peerlink.server.raft.RouterStatus.Member;
 import io.peerlink.server.raft.Routers;
 import io.peerlink.server.raft.tunnel.Tunnel;
+import io.peerlink.statemachine.MemoryBudget;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
@@ -38,7 +39,7 @@ public final class RelayApi implements ClientApi, BackupApi, AutoCloseable {
     public static final long CHECK_MS = 25;
 
     /** The memory budget for the requests of all calls that wait for a leader or for its response. */
-    private static final int PENDING_BYTES_MAX = 64 << 20;
+    private static final int PENDING_BYTES_MAX = Math.toIntExact(MemoryBudget.fit(64 << 20));
 
     private static final int CALL_OVERHEAD_BYTES = 2 * 1024;
 

@@ -1,6 +1,7 @@
 package io.peerlink.server.edge.webhook;
 
 import io.peerlink.server.raft.LinearizableReads;
+import io.peerlink.statemachine.MemoryBudget;
 import io.peerlink.statemachine.WebhookView.Webhook;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -14,7 +15,7 @@ import org.slf4j.LoggerFactory;
 /** Runs the tasks of webhooks that are due, within a memory budget for all posts in flight. Only for the webhook thread. */
 final class PostRunner {
     private static final Logger LOGGER = LoggerFactory.getLogger(PostRunner.class);
-    private static final long BYTES_MAX = 64L << 20;
+    private static final long BYTES_MAX = MemoryBudget.fit(64L << 20);
     /** An estimate for a connection and its TLS buffers. */
     private static final int BYTES_PER_POST = 48 << 10;
     /** Bounds the time for which one webhook occupies the thread. */
