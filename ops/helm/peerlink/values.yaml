@@ -82,7 +82,7 @@ resources:
   limits: {memory: 2Gi}
 
 # PEERLINK_MEMORY, for routers with thousands of sessions: a whole number of Mi or Gi, from 1536Mi to 128Gi. Request as much in resources,
-# with a limit a third higher. The chart fails if this value exceeds the limit.
+# with a limit a third higher. Helm prints a warning if this value exceeds the limit.
 memory: ""
 
 # How long a deleted pod keeps serving before SIGTERM, so that Services and load balancers can remove it first.

@@ -76,20 +76,32 @@ peerlink {
 }
 {{- end }}
 
-{{/* Fails if the start script would refuse this memory, or if the router would outgrow its limit. The context has role and keys. */}}
+{{/* A value of memory or listenerMemory, in MiB. */}}
+{{- define "peerlink.mib" -}}
+{{- mul (regexFind "^[0-9]+" . | atoi) (ternary 1024 1 (regexMatch "[gG]" .)) -}}
+{{- end }}
+
+{{/* Fails if the start script would refuse this memory, so that no pod could start. The context has key and memory. */}}
 {{- define "peerlink.checkMemory" -}}
-{{- $resources := .role.resources | default dict -}}
-{{- $limit := ($resources.limits).memory | default "" | toString -}}
-{{- with .role.memory -}}
-{{- $mib := mul (regexFind "^[0-9]+" . | atoi) (ternary 1024 1 (regexMatch "[gG]" .)) -}}
-{{- if or (lt $mib 1536) (gt $mib 131072) }}{{ fail (printf "%s must be from 1536Mi to 128Gi, not %s" $.keys.memory .) }}{{ end -}}
+{{- with .memory -}}
+{{- $mib := include "peerlink.mib" . | atoi -}}
+{{- if or (not (regexMatch "^[0-9]{1,6} ?[mMgG]i?[bB]?$" .)) (lt $mib 1536) (gt $mib 131072) -}}
+{{- fail (printf "%s must be a whole number of Mi or Gi, from 1536Mi to 128Gi, not %s" $.key .) -}}
+{{- end -}}
+{{- end -}}
+{{- end }}
+
+{{/* Prints a warning if the routers could outgrow their limit. The context has routers, memory and resources. */}}
+{{- define "peerlink.memoryWarning" -}}
+{{- $limit := ((.resources | default dict).limits).memory | default "" | toString -}}
 {{- /* The start script reads 3G as 3Gi, so the limit is read in the same way. */ -}}
 {{- $unit := regexFind "[kKMGTPE]i?$" $limit -}}
 {{- $unitMib := get (dict "" (divf 1 1048576) "K" (divf 1 1024) "M" 1 "G" 1024 "T" 1048576) (trimSuffix "i" $unit | upper) | default 0 -}}
 {{- $limitMib := mulf (trimSuffix $unit $limit | float64) $unitMib -}}
-{{- if and $limitMib (gt (float64 $mib) (addf $limitMib 0.01)) -}}
-{{- fail (printf "%s is %s and exceeds the limit of %s in %s; set limits.memory a third higher" $.keys.memory . $limit $.keys.resources) -}}
-{{- end -}}
+{{- if and .memory $limitMib (gt (include "peerlink.mib" .memory | float64) (addf $limitMib 0.01)) }}
+
+WARNING: the memory of the {{ .routers }} is {{ .memory }} and exceeds their limit of {{ $limit }}.
+The kernel kills a router that reaches its limit. Set limits.memory a third higher than the memory.
 {{- end -}}
 {{- end }}
 
@@ -97,13 +109,12 @@ peerlink {
 {{- define "peerlink.perRole" -}}
 {{- $values := .root.Values -}}
 {{- $voters := dict "suffix" "" "replicas" $values.replicas "memory" $values.memory "resources" $values.resources -}}
-{{- include "peerlink.checkMemory" (dict "role" $voters "keys" (dict "memory" "memory" "resources" "resources")) -}}
+{{- include "peerlink.checkMemory" (dict "key" "memory" "memory" $values.memory) -}}
 {{- include .template (merge $voters (pick .root "Values" "Release" "Chart")) }}
 {{- if gt (add $values.replicas $values.listeners) 9 }}{{ fail "replicas and listeners must not exceed 9 together" }}{{ end }}
 {{- if $values.listeners }}
 {{- $listeners := dict "suffix" "-listener" "replicas" $values.listeners "memory" ($values.listenerMemory | default $values.memory) "resources" ($values.listenerResources | default $values.resources) }}
-{{- $keys := dict "memory" (ternary "memory" "listenerMemory" (empty $values.listenerMemory)) "resources" (ternary "resources" "listenerResources" (empty $values.listenerResources)) }}
-{{- include "peerlink.checkMemory" (dict "role" $listeners "keys" $keys) }}
+{{- include "peerlink.checkMemory" (dict "key" "listenerMemory" "memory" $values.listenerMemory) }}
 ---
 {{ include .template (merge $listeners (pick .root "Values" "Release" "Chart")) }}
 {{- end }}

@@ -112,11 +112,30 @@ final class ChartTest {
 
     @ParameterizedTest
     @CsvSource({
-        "memory=8Gi,memory is 8Gi and exceeds the limit of 2Gi in resources",
-        "'memory=3Gi,resources.limits.memory=3e9',exceeds the limit of 3e9",
-        "'listeners=1,listenerMemory=2049Mi',listenerMemory is 2049Mi and exceeds",
+        "memory=8Gi,voters is 8Gi and exceeds their limit of 2Gi",
+        "'memory=3Gi,resources.limits.memory=3e9',exceeds their limit of 3e9",
+        "'listeners=1,listenerMemory=2049Mi',listeners is 2049Mi and exceeds"
+    })
+    void warnsOfMemoryAboveTheLimit(String values, String warning) throws Exception {
+        assertThat(notes(values)).contains(warning);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"memory=2Gi", "listenerMemory=1.5Gi", "'memory=8Gi,resources=null'"})
+    void acceptsMemoryThatFitsOrIsUnused(String values) throws Exception {
+        assertThat(notes(values)).contains("NOTES:").doesNotContain("WARNING");
+    }
+
+    private String notes(String values) throws Exception {
+        return Chart.run(directory, "install", "--dry-run=client", "--set", values)
+                .assertStatus(0)
+                .output();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
         "memory=1Gi,from 1536Mi to 128Gi",
-        "listenerMemory=1.5Gi,listenerMemory",
+        "'listeners=1,listenerMemory=2.5Gi',listenerMemory must be a whole number",
         "replicas=2,replicas",
         "listeners=7,must not exceed 9",
         "tls.secretName=,set tls.secretName",
