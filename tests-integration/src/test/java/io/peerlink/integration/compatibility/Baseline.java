@@ -1,6 +1,7 @@
 package io.peerlink.integration.compatibility;
 
 import io.peerlink.cli.output.EventType;
+import io.peerlink.integration.compatibility.answers.Answers;
 import io.peerlink.integration.structure.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -20,13 +21,14 @@ public final class Baseline {
     static final String CLI_EVENT_TYPES = "cli-event-types.txt";
     static final String MCP_TOOLS = "mcp-tools.txt";
     static final String STORED_DATA = "stored-data.zip";
+    public static final String ANSWERS = "http-answers.jsonl.gz";
 
     private static final Path DIRECTORY = Checkout.root().resolve("tests-integration/src/test/baseline");
 
     private Baseline() {}
 
     /** Returns this baseline file from each release that has it, oldest first. Fails if no release has it. */
-    static List<Path> all(String file) throws IOException {
+    public static List<Path> all(String file) throws IOException {
         try (Stream<Path> releases = Files.list(DIRECTORY)) {
             List<Path> found = releases.map(release -> release.resolve(file))
                     .filter(Files::exists)
@@ -55,6 +57,7 @@ public final class Baseline {
         Files.write(baseline.resolve(CLI_EVENT_TYPES), eventTypes());
         ScriptedApis.mcpTools(distribution).write(baseline.resolve(MCP_TOOLS));
         StoredDataFixture.write(distribution, baseline.resolve(STORED_DATA));
+        Answers.record(distribution, baseline.resolve(ANSWERS));
     }
 
     static List<String> eventTypes() {
