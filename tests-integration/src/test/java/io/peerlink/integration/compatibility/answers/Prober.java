@@ -3,6 +3,7 @@ package io.peerlink.integration.compatibility.answers;
 import com.sun.net.httpserver.HttpServer;
 import io.peerlink.integration.support.TestIssuer;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.http.HttpClient;
 import java.util.List;
@@ -14,10 +15,10 @@ import java.util.stream.IntStream;
 
 /** Sends probes to a new router that has its {@link #settings}. It also serves the router's webhooks. */
 final class Prober implements AutoCloseable {
-    private static final String HOST = "127.0.0.1";
     private static final int LANES = 16;
 
-    private final HttpServer webhooks = HttpServer.create(new InetSocketAddress(HOST, 0), 0);
+    private final HttpServer webhooks =
+            HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     private final ExecutorService threads = Executors.newFixedThreadPool(LANES);
     private final HttpClient http =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
@@ -43,7 +44,7 @@ final class Prober implements AutoCloseable {
     }
 
     private String origin() {
-        return "http://" + HOST + ":" + webhooks.getAddress().getPort();
+        return "http://127.0.0.1:" + webhooks.getAddress().getPort();
     }
 
     /** Returns the answers in the order of the probes. */
