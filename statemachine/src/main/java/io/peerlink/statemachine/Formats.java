@@ -35,7 +35,7 @@ public final class Formats {
     /** The format of version 0.5. It adds managed groups, suspension, the rules of issuers and a cursor for receipts, charges edits, records the lineage of tokens, and keeps the final states of trimmed messages. */
     public static final int VERSION_0_5 = 16;
 
-    /** The format of version 0.6. */
+    /** The format of version 0.6. It keeps restrictions in force, remembers ended leases and tokens, and deletes the history of a group. */
     public static final int VERSION_0_6 = 17;
 
     /** The highest log format that this version reads and writes. */

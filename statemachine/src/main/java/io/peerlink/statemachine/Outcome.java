@@ -137,6 +137,15 @@ public sealed interface Outcome {
         }
     }
 
+    /** @param secret the webhook's secret from the command, or from an earlier command with the same idempotency key */
+    record SecretSet(ByteString secret) implements Outcome {
+        /** Omits the secret. */
+        @Override
+        public String toString() {
+            return "SecretSet";
+        }
+    }
+
     /** A command that reports nothing further took effect, or had taken effect before. */
     record Done() implements Outcome {}
 

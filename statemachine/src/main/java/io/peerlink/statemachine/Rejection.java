@@ -170,7 +170,7 @@ public enum Rejection {
     BAD_RETENTION(103),
     /** Rejected by the edge: the title is too long or has control characters. */
     BAD_TITLE(104),
-    /** Rejected by the edge: the order key is too long, or is not visible text. */
+    /** Rejected by the edge: the order key is too long, or has a control character. */
     BAD_ORDER_KEY(105),
     /** A send with an order key names no queue. */
     ORDER_WITHOUT_QUEUE(106),

@@ -195,6 +195,12 @@ public interface StateView {
     /** @param isolated the issuers with a boundary around their users */
     IsolationView isolation(Set<String> isolated);
 
+    /**
+     * Returns a view for one query of a peer. Its {@link #inboxState}, {@link #members} and {@link QueueView#summary} find no name across
+     * the boundary of an isolated issuer.
+     */
+    StateView seenBy(String viewer, Set<String> isolated);
+
     WebhookView webhooks();
 
     /** Hashes the whole state, which reads every row. */

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import io.peerlink.state.v1.NotifiedRecord;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Read access to webhooks and to what they have left to report, under the rules of {@link StateView}. */
 public interface WebhookView {
@@ -32,21 +33,33 @@ public interface WebhookView {
     /** Returns what a webhook that notifies must do next for the peer. */
     NotifyStep nextNotification(Webhook webhook, String peer, long nowMs);
 
+    /** A secret that also signs posts until this time. */
+    record ReplacedSecret(ByteString secret, long untilMs) {}
+
     /**
      * @param notifyAfterMs 0 if the webhook delivers the inbox
-     * @param previousSecret also signs posts until {@code previousUntilMs}
+     * @param replacedSecrets newest first
      */
     record Webhook(
             String owner,
             String url,
             long notifyAfterMs,
             ByteString secret,
-            ByteString previousSecret,
-            long previousUntilMs,
+            List<ReplacedSecret> replacedSecrets,
             boolean paused,
             long generation,
             long createdAtMs,
             boolean untilRead) {
+        /** Returns the secrets that sign a post at this time, newest first. */
+        public List<ByteString> secretsAt(long nowMs) {
+            return Stream.concat(
+                            Stream.of(secret),
+                            replacedSecrets.stream()
+                                    .filter(replaced -> nowMs < replaced.untilMs())
+                                    .map(ReplacedSecret::secret))
+                    .toList();
+        }
+
         public boolean notifies() {
             return notifyAfterMs > 0;
         }

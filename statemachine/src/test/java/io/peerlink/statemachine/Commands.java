@@ -333,4 +333,10 @@ final class Commands {
         checksum.update(request.build().toByteArray());
         return request.addChecksums((int) checksum.getValue()).build();
     }
+
+    static Request deleteWithHistory(String group) {
+        Request.Builder request = delete(group).toBuilder();
+        request.getChangeGroupBuilder().getDeleteBuilder().setHistory(true);
+        return request.build();
+    }
 }

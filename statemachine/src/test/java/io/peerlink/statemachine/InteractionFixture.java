@@ -51,6 +51,8 @@ final class InteractionFixture {
         RECIPIENT_BANNED,
         SENDER_BLOCKED,
         GROUP_DELETED,
+        /** The queue is deleted without it. */
+        HISTORY_DELETED,
         CANCELLED,
         RETRACTED,
         EXPIRED,
@@ -200,6 +202,11 @@ final class InteractionFixture {
             case RECIPIENT_BANNED -> inAllGroups("carol", "api", group -> Commands.remove(group, "bob", true));
             case SENDER_BLOCKED -> Stream.of(scenario.next("bob", Commands.setBlocked("alice", true)));
             case GROUP_DELETED -> inAllGroups("carol", "api", Commands::delete);
+            case HISTORY_DELETED ->
+                inAllGroups(
+                        "carol",
+                        "api",
+                        group -> group.equals("jobs") ? Commands.delete(group) : Commands.deleteWithHistory(group));
             case CANCELLED ->
                 Stream.concat(
                         withdrawals(false),

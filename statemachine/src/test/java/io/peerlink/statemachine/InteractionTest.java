@@ -32,6 +32,7 @@ final class InteractionTest {
             RECIPIENT_BANNED     =          LEFT           =          =          =         =            =       =       =
             SENDER_BLOCKED       =          =              =          =          =         =            =       =       =
             GROUP_DELETED        =          =              =          FAILED     =         FAILED       =       =       FAILED
+            HISTORY_DELETED      =          CANCELLED      =          FAILED     =         FAILED       =       =       FAILED
             CANCELLED            CANCELLED  CANCELLED      ends       CANCELLED  aborting  FAILED       =       =       READY
             RETRACTED            CANCELLED  CANCELLED      ends       CANCELLED  aborting  FAILED       =       =       READY
             EXPIRED              EXPIRED    EXPIRED        ends       EXPIRED    =         =            =       =       READY
@@ -62,6 +63,7 @@ final class InteractionTest {
             RECIPIENT_BANNED     =        gone        =      =          =               =              =
             SENDER_BLOCKED       =        gone        =      FAILED     =               =              FAILED
             GROUP_DELETED        =        gone        gone   =          FAILED          FAILED         =
+            HISTORY_DELETED      =        gone        gone   =          FAILED          FAILED         =
             CANCELLED            =        =           =      CANCELLED  CANCELLED       CANCELLED      CANCELLED
             RETRACTED            =        =           =      =          =               =              =
             EXPIRED              =        =           =      =          =               =              =
@@ -92,6 +94,7 @@ final class InteractionTest {
             RECIPIENT_BANNED     =       =         =                =      gone
             SENDER_BLOCKED       =       =         =                =      =
             GROUP_DELETED        =       =         =                =      gone
+            HISTORY_DELETED      =       =         =                =      gone
             CANCELLED            =       =         =                =      =
             RETRACTED            gone    gone      gone             =      =
             EXPIRED              =       =         =                =      =
@@ -122,6 +125,7 @@ final class InteractionTest {
             RECIPIENT_BANNED     1/0            LEFT             =                 =                  =        =
             SENDER_BLOCKED       =              =                =                 =                  =        =
             GROUP_DELETED        gone           =                =                 FAILED             gone     =
+            HISTORY_DELETED      gone           CANCELLED        =                 FAILED             gone     =
             CANCELLED            =              CANCELLED        =                 =                  =        =
             RETRACTED            =              CANCELLED        =                 =                  =        =
             EXPIRED              =              EXPIRED          =                 =                  =        =

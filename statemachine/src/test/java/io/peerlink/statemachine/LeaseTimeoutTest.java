@@ -11,6 +11,8 @@ import io.peerlink.log.v1.Command;
 import io.peerlink.log.v1.QueueCommand.Action;
 import io.peerlink.log.v1.Request;
 import io.peerlink.statemachine.Outcome.RequestResult;
+import io.peerlink.statemachine.store.ColumnFamily;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -191,5 +193,21 @@ final class LeaseTimeoutTest {
         assertThat(reply("w1", 1)).isInstanceOf(RequestResult.Sent.class);
         assertThat(((Outcome.Leased) scenario.one(lease("w2", "jobs", 2, 500))).jobs())
                 .containsExactly(new Outcome.LeasedRange(1, 1, 2));
+    }
+
+    @Test
+    void aLateDuplicateOfAnEndedLeaseTakesNoJob() {
+        queueOf(2, 1);
+        scenario.apply(lease("w1", "jobs", 7, 1), settle("w1", "jobs", 7, result(Action.CONFIRM, 1, 1)));
+        scenario.tickAfter(LEASE_MS);
+
+        assertThat(((Outcome.Leased) scenario.one(lease("w1", "jobs", 7, 1))).jobs())
+                .isEmpty();
+        assertThat(counts().ready()).isOne();
+
+        scenario.tickAfter(Duration.ofMinutes(5).toMillis());
+        assertThat(scenario.rows()).containsEntry(ColumnFamily.ENDED_LEASES, 0);
+        assertThat(((Outcome.Leased) scenario.one(lease("w1", "jobs", 7, 1))).jobs())
+                .hasSize(1);
     }
 }

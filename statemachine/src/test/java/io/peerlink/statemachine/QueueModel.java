@@ -4,10 +4,12 @@ import io.peerlink.log.v1.QueueCommand;
 import io.peerlink.statemachine.QueueView.Result;
 import io.peerlink.statemachine.QueueView.State;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** A reference model of one queue, with an object for each job and no rows, ranges or timers. */
 final class QueueModel {
@@ -28,6 +30,9 @@ final class QueueModel {
 
     long clockMs;
     boolean deleted;
+
+    /** A run ends before the routers forget one of these. */
+    private final Set<Lease> endedLeases = new HashSet<>();
 
     QueueModel(String name) {
         this.name = name;
@@ -89,6 +94,9 @@ final class QueueModel {
 
     /** Returns the jobs as "sequence#attempt". */
     List<String> lease(Lease lease, int jobsMax) {
+        if (endedLeases.contains(lease)) {
+            return List.of();
+        }
         if (!leaseEndsMs.containsKey(lease)) {
             int taken = 0;
             Job tail = null;
@@ -211,6 +219,7 @@ final class QueueModel {
             }
         }
         leaseEndsMs.remove(lease);
+        endedLeases.add(lease);
         prefetched.remove(lease);
         tails.values().removeIf(tail -> tail.lease().equals(lease));
     }

@@ -1,6 +1,7 @@
 package io.peerlink.statemachine;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import com.google.protobuf.ByteString;
 import io.peerlink.log.v1.Command;
@@ -259,5 +260,39 @@ final class UserRulesTest {
 
         scenario.one(BackEndCommands.assign("ann", "blog"));
         assertThat(code(scenario.one(BackEndCommands.open("blog", "ann")))).isEqualTo("ok");
+    }
+
+    @Test
+    void aFieldThatARequestKeepsIsNotOverwrittenWithWhatItsRouterRead() {
+        Command.Builder rename = BackEndCommands.suspend("api", "shop", "ann", false).toBuilder();
+        Command.Builder list = rename.clone();
+        rename.getBackEndCommandBuilder()
+                .getPutUserBuilder()
+                .getProfileBuilder()
+                .setDisplayName("new")
+                .addTerms("new")
+                .setDescription("new")
+                .addTags("new")
+                .setListed(false);
+        list.getBackEndCommandBuilder()
+                .getPutUserBuilder()
+                .getProfileBuilder()
+                .setDisplayName("stale")
+                .addTerms("stale")
+                .setDescription("stale")
+                .addTags("stale")
+                .setListed(true)
+                .setKeepDisplayName(true)
+                .setKeepDescription(true)
+                .setKeepTags(true);
+
+        scenario.apply(rename.build(), list.build());
+
+        assertThat(scenario.view()
+                        .chat()
+                        .search("bob", Set.of(), "new", "", ByteString.EMPTY, 10)
+                        .profiles())
+                .extracting("displayName", "description", "tags")
+                .containsExactly(tuple("new", "new", List.of("new")));
     }
 }

@@ -6,12 +6,15 @@ import static io.peerlink.statemachine.Formats.SESSION_DELIVERY;
 import static io.peerlink.statemachine.Formats.TOKENS_AND_HEADERS;
 import static io.peerlink.statemachine.Formats.VERSION_0_4;
 import static io.peerlink.statemachine.Formats.VERSION_0_5;
+import static io.peerlink.statemachine.Formats.VERSION_0_6;
 import static io.peerlink.statemachine.state.DueTask.Type.CHANGE_CLEANUP;
 import static io.peerlink.statemachine.state.DueTask.Type.CONFIRMED_INBOX;
+import static io.peerlink.statemachine.state.DueTask.Type.ENDED_LEASE;
 import static io.peerlink.statemachine.state.DueTask.Type.ENDED_SCHEDULE;
 import static io.peerlink.statemachine.state.DueTask.Type.ERASURE;
 import static io.peerlink.statemachine.state.DueTask.Type.EXPIRY;
 import static io.peerlink.statemachine.state.DueTask.Type.FINAL_STATES;
+import static io.peerlink.statemachine.state.DueTask.Type.HISTORY_DELETION;
 import static io.peerlink.statemachine.state.DueTask.Type.IDEMPOTENCY_KEY;
 import static io.peerlink.statemachine.state.DueTask.Type.INCARNATION;
 import static io.peerlink.statemachine.state.DueTask.Type.INDEXING;
@@ -45,6 +48,7 @@ import io.peerlink.statemachine.apply.retention.ReceiptExpiry;
 import io.peerlink.statemachine.apply.retention.RecipientPager;
 import io.peerlink.statemachine.apply.shared.RowBudget;
 import io.peerlink.statemachine.apply.withdraw.ErasureApplier;
+import io.peerlink.statemachine.apply.withdraw.HistoryDeletion;
 import io.peerlink.statemachine.state.DueTask;
 import io.peerlink.statemachine.state.EntryState;
 import io.peerlink.statemachine.state.FinalStates;
@@ -189,6 +193,7 @@ final class TickApplier {
                             due -> IdempotencyKeys.expire(state.transaction(), due)),
                     new Step(RECEIPTS, tokens && tick.getReceiptRetentionMs() > 0, receiptsMs, any, receipts::expire),
                     new Step(REPLY, chat, historyMs, any, state.replies()::expire),
+                    new Step(ENDED_LEASE, entry.reached(VERSION_0_6), nowMs, any, new QueueApplier(state)::forgetLease),
                     new Step(LISTING, chat, nowMs, any, due -> budget.charge(lists.listAfter(due.name()))),
                     new Step(INCARNATION, true, sessionsMs, any, due -> forgetIfUnused(due, sessionsMs)),
                     new Step(
@@ -214,6 +219,12 @@ final class TickApplier {
                     new Step(URGENT_PURGE, erases, nowMs, due -> Purges.mayStart(state, true) && budget.take(), purge),
                     new Step(PURGE, erases, purgeMs, due -> Purges.mayStart(state, false) && budget.take(), purge),
                     new Step(ERASURE, erases, nowMs, most, due -> erasures.resume(due, budget)),
+                    new Step(
+                            HISTORY_DELETION,
+                            entry.reached(VERSION_0_6),
+                            nowMs,
+                            most,
+                            due -> new HistoryDeletion(state, budget).resume(due)),
                     new Step(CHANGE_CLEANUP, from04, nowMs, most, due -> new ChangeCleanup(state, budget).resume(due)),
                     new Step(INDEXING, from04, nowMs, any, due -> new IndexMigration(state).resume(due, budget)),
                     new Step(REVOCATION, from04, nowMs, most, due -> new ScheduleRevocation(state).resume(due, budget)),

@@ -2,6 +2,7 @@ package io.peerlink.statemachine.state;
 
 import com.google.protobuf.Empty;
 import io.peerlink.state.v1.ProfileRecord;
+import io.peerlink.statemachine.Formats;
 import io.peerlink.statemachine.store.KeyCodec;
 import io.peerlink.statemachine.store.Rows;
 import io.peerlink.statemachine.store.Transaction;
@@ -33,7 +34,8 @@ public final class Directory {
     }
 
     /** Replaces a peer's profile. A profile without terms deletes it. Unlisted ones have their own table, so that no search cursor names them. */
-    public static void replace(Transaction transaction, String peer, ProfileRecord profile, boolean listed) {
+    public static void replace(EntryState state, String peer, ProfileRecord profile, boolean listed) {
+        Transaction transaction = state.transaction();
         byte[] key = KeyCodec.name(peer);
         ProfileRecord before = transaction.get(Tables.PROFILES, key);
         if (before != null) {
@@ -46,7 +48,9 @@ public final class Directory {
             transaction.put(
                     Tables.UNLISTED_PROFILES,
                     key,
-                    profile.toBuilder().clearTerms().build());
+                    state.entry().reached(Formats.VERSION_0_6)
+                            ? profile
+                            : profile.toBuilder().clearTerms().build());
         } else if (profile.getTermsCount() > 0) {
             indexKeys(peer, profile)
                     .forEach(entry -> transaction.put(Tables.DIRECTORY, entry, Empty.getDefaultInstance()));

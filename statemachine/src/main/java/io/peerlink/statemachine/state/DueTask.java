@@ -71,7 +71,11 @@ public record DueTask(Type type, long timeMs, String name, long number, long upT
         /** Like {@link #INDEXING}, for the migration to log format 16. */
         TEXT_MIGRATION(21),
         /** The final states of the trimmed messages {@code number} to {@code upTo} of conversation {@code name} are deleted. */
-        FINAL_STATES(22);
+        FINAL_STATES(22),
+        /** The ended lease {@code number} of worker {@code peer} in queue {@code name} is forgotten. */
+        ENDED_LEASE(23),
+        /** The messages {@code number} to {@code upTo} of group {@code name}, whose history is deleted, are cancelled. */
+        HISTORY_DELETION(24);
 
         private final byte number;
 

@@ -99,8 +99,8 @@ public final class EntryState {
         this.sessions = new Sessions(transaction, taskQueue, memory.sharedInboxes());
         this.groups = new Groups(transaction, entry, memory.members(), inboxes, clockMs);
         this.tokens = new Tokens(transaction, clockMs);
-        this.webhooks = new Webhooks(transaction);
-        this.peers = new Peers(transaction, tokens, webhooks, clockMs);
+        this.webhooks = new Webhooks(transaction, entry.position().index());
+        this.peers = new Peers(transaction, entry, tokens, webhooks, clockMs);
         this.schedules = new Schedules(transaction, peers, queues, taskQueue, clockMs);
         this.invites = new Invites(transaction, clockMs);
         this.userRules = new UserRules(transaction, entry.issuers(), clockMs);
@@ -191,6 +191,15 @@ public final class EntryState {
     public NameKind nameKind(String name) {
         var record = transaction.get(Tables.NAMES, KeyCodec.name(name));
         return record == null ? NameKind.NAME_KIND_UNSPECIFIED : record.getKind();
+    }
+
+    /** Like {@link #nameKind}, but a name across the boundary of an isolated issuer is unused for this peer. An operator's name is empty. */
+    public NameKind nameKindFor(String peer, String name) {
+        return !peer.isEmpty()
+                        && entry.reached(Formats.VERSION_0_6)
+                        && userRules.isolation().hides(name, peer)
+                ? NameKind.NAME_KIND_UNSPECIFIED
+                : nameKind(name);
     }
 
     public void report(Effect effect) {

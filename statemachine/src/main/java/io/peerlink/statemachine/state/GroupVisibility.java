@@ -45,6 +45,10 @@ public final class GroupVisibility {
 
     /** Returns the last range that the viewer can read and that starts at or before the sequence, or null. It may end before the sequence. */
     public static @Nullable Interval latestVisible(Rows rows, String conversation, String viewer, long sequence) {
+        if (!Conversations.isDirect(conversation)
+                && Groups.findOrEmpty(rows, conversation).getHistoryDeleted()) {
+            return null;
+        }
         MemberRecord member = rights(rows, conversation, viewer);
         long after = member == null ? Interval.OPEN : visibleAfter(rows, conversation, member);
         return after < sequence

@@ -10,6 +10,7 @@ import io.peerlink.state.v1.GroupRecordOrBuilder;
 import io.peerlink.state.v1.MemberRecord;
 import io.peerlink.state.v1.NameKind;
 import io.peerlink.state.v1.NameRecord;
+import io.peerlink.state.v1.PeerRecord;
 import io.peerlink.state.v1.Role;
 import io.peerlink.state.v1.TenureRecord;
 import io.peerlink.statemachine.Conversations;
@@ -62,16 +63,20 @@ public final class Groups {
 
     /** Creates a group or queue under an unused name, with the creator as its first member. */
     public void create(NameKind kind, String group, String creator, Role role, boolean isPrivate) {
-        String issuer = entry.reached(Formats.VERSION_0_5)
-                ? Isolation.sideOfCreator(Peers.findOrEmpty(transaction, creator))
-                : "";
-        create(
-                kind,
-                group,
-                GroupRecord.newBuilder()
-                        .setCreatedBy(creator)
-                        .setPrivate(isPrivate)
-                        .setIssuer(issuer));
+        PeerRecord peer = Peers.findOrEmpty(transaction, creator);
+        String issuer = entry.reached(Formats.VERSION_0_5) ? Isolation.sideOfCreator(peer) : "";
+        GroupRecord.Builder record = GroupRecord.newBuilder()
+                .setCreatedBy(creator)
+                .setPrivate(isPrivate)
+                .setIssuer(issuer);
+        if (issuer.isEmpty() && peer.getFormerSidesCount() > 0) {
+            record.setCreatorSide(peer.getFormerSidesCount());
+            transaction.put(
+                    Tables.PEERS,
+                    KeyCodec.name(creator),
+                    peer.toBuilder().setHasGroupWithoutSide(true).build());
+        }
+        create(kind, group, record);
         join(group, creator, 0, role);
     }
 
@@ -289,6 +294,18 @@ public final class Groups {
             forgetBans(group);
             leaveShortPassIfFinished(group, untilSequence);
         }
+    }
+
+    /** Hides the stored messages of a deleted group, and ends their retention. Returns false if that was done before. */
+    public boolean deleteHistory(String group, long lastSequence) {
+        GroupRecord.Builder record = existing(group);
+        if (record.getHistoryDeleted()) {
+            return false;
+        }
+        setRetention(group, record, 1);
+        store(group, record.setHistoryDeleted(true));
+        leaveShortPassIfFinished(group, lastSequence);
+        return true;
     }
 
     private void forgetBans(String group) {

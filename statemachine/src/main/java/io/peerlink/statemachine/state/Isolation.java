@@ -2,7 +2,11 @@ package io.peerlink.statemachine.state;
 
 import io.peerlink.state.v1.GroupRecord;
 import io.peerlink.state.v1.InvitationRecord;
+import io.peerlink.state.v1.NameKind;
+import io.peerlink.state.v1.NameRecord;
 import io.peerlink.state.v1.PeerRecord;
+import io.peerlink.state.v1.PeerRecordOrBuilder;
+import io.peerlink.statemachine.Conversations;
 import io.peerlink.statemachine.store.KeyCodec;
 import io.peerlink.statemachine.store.Rows;
 import java.util.Set;
@@ -65,16 +69,38 @@ public final class Isolation {
                 && permitsInvitation(group, invitation.getBy(), peer);
     }
 
+    /** Returns true if the viewer has no rights in the group or queue, and the boundary keeps it from joining. */
+    public boolean hidesGroup(String group, String viewer) {
+        return !permitsJoin(group, viewer) && GroupVisibility.rights(rows, group, viewer) == null;
+    }
+
+    /** Returns true if the name must appear unused to the viewer. A direct conversation from before the boundary keeps a peer known. */
+    public boolean hides(String name, String viewer) {
+        NameRecord record = isolated.isEmpty() ? null : rows.get(Tables.NAMES, KeyCodec.name(name));
+        if (record == null) {
+            return false;
+        }
+        return record.getKind() == NameKind.PEER
+                ? separates(viewer, name)
+                        && rows.get(Tables.CONVERSATIONS, KeyCodec.name(Conversations.direct(viewer, name))) == null
+                : hidesGroup(name, viewer);
+    }
+
     /** Returns the issuer on whose side the groups of this creator lie; empty for none. */
-    static String sideOfCreator(PeerRecord creator) {
+    static String sideOfCreator(PeerRecordOrBuilder creator) {
         return creator.getBackEndOf().isEmpty() ? creator.getIssuer() : creator.getBackEndOf();
     }
 
+    /** A group that was created on no side takes the first one that its creator has afterwards. */
     private String sideOfGroup(String group) {
         GroupRecord record = Groups.findOrEmpty(rows, group);
-        return record.getIssuer().isEmpty()
-                ? sideOfCreator(Peers.findOrEmpty(rows, record.getCreatedBy()))
-                : record.getIssuer();
+        if (!record.getIssuer().isEmpty()) {
+            return record.getIssuer();
+        }
+        PeerRecord creator = Peers.findOrEmpty(rows, record.getCreatedBy());
+        return record.getCreatorSide() < creator.getFormerSidesCount()
+                ? creator.getFormerSides(record.getCreatorSide())
+                : sideOfCreator(creator);
     }
 
     private boolean differ(String issuer, String other) {

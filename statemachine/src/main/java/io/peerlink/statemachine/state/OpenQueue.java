@@ -229,6 +229,14 @@ public final class OpenQueue {
         transaction.delete(Tables.LEASES, KeyCodec.numbered(name, worker, id));
     }
 
+    public boolean hasEndedLease(String worker, long id) {
+        return transaction.get(Tables.ENDED_LEASES, KeyCodec.numbered(name, worker, id)) != null;
+    }
+
+    public void putEndedLease(String worker, long id) {
+        transaction.put(Tables.ENDED_LEASES, KeyCodec.numbered(name, worker, id), Empty.getDefaultInstance());
+    }
+
     public @Nullable LastLeaseRecord lastLease(String worker, long incarnation) {
         return transaction.get(Tables.LAST_LEASES, KeyCodec.numbered(name, worker, incarnation));
     }

@@ -7,15 +7,19 @@ import io.peerlink.state.v1.InvitationRecord;
 import io.peerlink.state.v1.NameKind;
 import io.peerlink.state.v1.NameRecord;
 import io.peerlink.state.v1.PeerRecord;
+import io.peerlink.statemachine.Formats;
 import io.peerlink.statemachine.WebhookView;
 import io.peerlink.statemachine.store.KeyCodec;
 import io.peerlink.statemachine.store.Rows;
 import io.peerlink.statemachine.store.Transaction;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,13 +28,17 @@ import org.jspecify.annotations.Nullable;
  * <p>Invariant: the counts in a PeerRecord match the peer's rows in BLOCKS and INVITATIONS.
  */
 public final class Peers {
+    private static final int REVOKED_TOKENS_MAX = 16;
+
     private final Transaction transaction;
+    private final EntryState.Entry entry;
     private final Tokens tokens;
     private final Webhooks webhooks;
     private final long clockMs;
     private long blockChanges;
 
-    Peers(Transaction transaction, Tokens tokens, Webhooks webhooks, long clockMs) {
+    Peers(Transaction transaction, EntryState.Entry entry, Tokens tokens, Webhooks webhooks, long clockMs) {
+        this.entry = entry;
         this.webhooks = webhooks;
         this.tokens = tokens;
         this.transaction = transaction;
@@ -144,15 +152,17 @@ public final class Peers {
      */
     public ByteString assign(String name, String issuer, ByteString subject) {
         ByteString unlock = existing(name).getUnlock();
-        // A suspension is the decision of one issuer.
-        boolean suspended =
-                existing(name).getSuspended() && existing(name).getIssuer().equals(issuer);
-        store(
-                name,
-                changed(name, ByteString.EMPTY)
-                        .setIssuer(issuer)
-                        .clearBackEndOf()
-                        .setSuspended(suspended));
+        PeerRecord.Builder record = changed(name, ByteString.EMPTY);
+        // A suspension is the decision of one issuer, so it rests while another one has the name.
+        SortedSet<String> suspendedBy = new TreeSet<>(record.getSuspendedByFormerIssuersList());
+        if (record.getSuspended()) {
+            suspendedBy.add(record.getIssuer());
+        }
+        record.setSuspended(suspendedBy.remove(issuer));
+        if (entry.reached(Formats.VERSION_0_6)) {
+            record.clearSuspendedByFormerIssuers().addAllSuspendedByFormerIssuers(suspendedBy);
+        }
+        store(name, record.setIssuer(issuer).clearBackEndOf());
         bind(name, subject);
         return unlock;
     }
@@ -184,7 +194,7 @@ public final class Peers {
         tokens.removeIf(name, any -> true);
         PeerRecord.Builder record = existing(name);
         webhooks.remove(name);
-        webhooks.removeOfBackEnd(name, record.getBackEndOf());
+        webhooks.endAuthorityOfBackEnd(name, record.getBackEndOf());
         if (!record.getIssuer().isEmpty()) {
             tokens.issuerAccessChanged();
         }
@@ -200,7 +210,7 @@ public final class Peers {
     public void grantBackEnd(String name, String issuer) {
         PeerRecord.Builder record = existing(name);
         if (!record.getBackEndOf().equals(issuer)) {
-            webhooks.removeOfBackEnd(name, record.getBackEndOf());
+            webhooks.endAuthorityOfBackEnd(name, record.getBackEndOf());
             store(name, record.setBackEndOf(issuer));
         }
     }
@@ -214,6 +224,18 @@ public final class Peers {
     /** Makes the later sends of this entry check their permissions again, after a grant or a change of a peer's issuer. */
     public void reachChanged() {
         blockChanges++;
+    }
+
+    /** Remembers the id of a revoked token, so that a later report of its leak differs from a mistyped id. */
+    public void tokenRevoked(String name, long id) {
+        PeerRecord.Builder record = existing(name);
+        List<Long> ids = new ArrayList<>(record.getRevokedTokensList());
+        ids.remove((Long) id);
+        ids.add(id);
+        store(
+                name,
+                record.clearRevokedTokens()
+                        .addAllRevokedTokens(ids.subList(Math.max(0, ids.size() - REVOKED_TOKENS_MAX), ids.size())));
     }
 
     public void markDerived(String name) {
@@ -343,7 +365,17 @@ public final class Peers {
         return record.toBuilder();
     }
 
+    /** If the change takes the peer off an issuer's side, the groups that have followed it there stay on that side. */
     private void store(String name, PeerRecord.Builder record) {
+        String side = Isolation.sideOfCreator(findOrEmpty(transaction, name));
+        // Groups from before log format 17 did not set the flag, and have the first position.
+        boolean hasFollowers = record.getHasGroupWithoutSide() || record.getFormerSidesCount() == 0;
+        if (entry.reached(Formats.VERSION_0_6)
+                && hasFollowers
+                && !side.isEmpty()
+                && !side.equals(Isolation.sideOfCreator(record))) {
+            record.addFormerSides(side).clearHasGroupWithoutSide();
+        }
         transaction.put(Tables.PEERS, KeyCodec.name(name), record.build());
     }
 }

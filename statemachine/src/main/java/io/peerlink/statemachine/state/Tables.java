@@ -136,6 +136,7 @@ public final class Tables {
     public static final Table<Empty> MANAGED_MEMBERSHIPS =
             new Table<>(ColumnFamily.MANAGED_MEMBERSHIPS, Empty.parser());
     public static final Table<Empty> PUBLIC_GROUPS = new Table<>(ColumnFamily.PUBLIC_GROUPS, Empty.parser());
+    public static final Table<Empty> ENDED_LEASES = new Table<>(ColumnFamily.ENDED_LEASES, Empty.parser());
 
     private static final byte[] APPLIED_KEY = KeyCodec.name("applied");
 

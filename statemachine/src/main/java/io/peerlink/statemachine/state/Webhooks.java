@@ -13,14 +13,26 @@ import org.jspecify.annotations.Nullable;
 /** The webhooks of peers and issuers. Apply thread only. */
 public final class Webhooks {
     private final Transaction transaction;
+    private final long index;
     private final SortedSet<String> changed = new TreeSet<>();
 
-    Webhooks(Transaction transaction) {
+    Webhooks(Transaction transaction, long index) {
+        this.index = index;
         this.transaction = transaction;
     }
 
     public @Nullable WebhookRecord find(String owner) {
         return transaction.get(Tables.WEBHOOKS, KeyCodec.name(owner));
+    }
+
+    /** Returns the replaced secrets in the form of any log format, newest first. Some may have expired. */
+    public static List<WebhookRecord.TimedSecret> replacedSecrets(WebhookRecord webhook) {
+        return webhook.getPreviousUntilMs() == 0
+                ? webhook.getReplacedSecretsList()
+                : List.of(WebhookRecord.TimedSecret.newBuilder()
+                        .setSecret(webhook.getPreviousSecret())
+                        .setUntilMs(webhook.getPreviousUntilMs())
+                        .build());
     }
 
     public void put(String owner, WebhookRecord.Builder webhook) {
@@ -36,20 +48,35 @@ public final class Webhooks {
         }
     }
 
-    /**
-     * Pauses the webhook if this token of the peer or one of its descendants set it, or may have set it.
-     *
-     * @param generation replaces the webhook's generation, so that a post in flight confirms nothing
-     */
-    public void revoke(String owner, String peer, long token, long generation) {
+    /** Returns true if this token of the peer, or one of its descendants, set the webhook or obtained its secret. */
+    public boolean hasTraceOf(String owner, String peer, long token) {
+        WebhookRecord webhook = find(owner);
+        return webhook != null
+                && ((webhook.getSetBy().equals(peer)
+                                && (webhook.getToken() == token
+                                        || webhook.getTokenAncestorsList().contains(token)))
+                        || (webhook.getSecretBy().equals(peer)
+                                && webhook.getSecretTokensList().contains(token)));
+    }
+
+    /** Pauses the webhook if it has a trace of the token, or if the peer set it before the routers recorded tokens. */
+    public void revoke(String owner, String peer, long token) {
         WebhookRecord webhook = find(owner);
         if (webhook != null
-                && webhook.getSetBy().equals(peer)
-                && (!webhook.hasToken()
-                        || webhook.getToken() == token
-                        || webhook.getTokenAncestorsList().contains(token))) {
-            put(owner, webhook.toBuilder().setPaused(true).setRevoked(true).setGeneration(generation));
+                && (hasTraceOf(owner, peer, token) || (webhook.getSetBy().equals(peer) && !webhook.hasToken()))) {
+            pauseUntilSet(owner, webhook);
         }
+    }
+
+    /** The new generation ensures that a post in flight confirms nothing. */
+    private void pauseUntilSet(String owner, WebhookRecord webhook) {
+        put(
+                owner,
+                webhook.toBuilder()
+                        .setPaused(true)
+                        .setRevoked(true)
+                        .setGeneration(index)
+                        .clearKeyedSecrets());
     }
 
     /** Reports the peer's webhook as changed, if it has one. */
@@ -67,11 +94,13 @@ public final class Webhooks {
         });
     }
 
-    /** Removes the issuer's webhook if this back end set it. */
-    void removeOfBackEnd(String peer, String issuer) {
+    /** Removes the issuer's webhook if this back end set it, and pauses it if the back end has only obtained its secret. */
+    void endAuthorityOfBackEnd(String peer, String issuer) {
         WebhookRecord webhook = issuer.isEmpty() ? null : find(WebhookView.owner(peer, issuer));
         if (webhook != null && webhook.getSetBy().equals(peer)) {
             remove(WebhookView.owner(peer, issuer));
+        } else if (webhook != null && webhook.getSecretBy().equals(peer)) {
+            pauseUntilSet(WebhookView.owner(peer, issuer), webhook);
         }
     }
 

@@ -136,7 +136,9 @@ public enum ColumnFamily {
     // peer |0| group -> empty: like MEMBERSHIPS, for managed groups
     MANAGED_MEMBERSHIPS(63),
     // group -> empty: the groups that are not private
-    PUBLIC_GROUPS(64);
+    PUBLIC_GROUPS(64),
+    // queue |0| worker |0| lease id -> empty: the leases that ended in the last minutes
+    ENDED_LEASES(65);
 
     private static final int LAST_OF_BASELINE = 22;
 

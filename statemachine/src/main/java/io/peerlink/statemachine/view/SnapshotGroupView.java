@@ -12,6 +12,7 @@ import io.peerlink.statemachine.state.DueTask;
 import io.peerlink.statemachine.state.FormerMembers;
 import io.peerlink.statemachine.state.GroupVisibility;
 import io.peerlink.statemachine.state.Groups;
+import io.peerlink.statemachine.state.Isolation;
 import io.peerlink.statemachine.state.Tables;
 import io.peerlink.statemachine.store.KeyCodec;
 import io.peerlink.statemachine.store.ReadSnapshot;
@@ -52,7 +53,7 @@ final class SnapshotGroupView implements GroupView {
                 GroupRecord record = Groups.findOrEmpty(rows, name);
                 boolean listed = !record.getPrivate()
                         && isGroup(rows, name)
-                        && !SnapshotIsolationView.hidesGroup(rows, isolated, name, viewer);
+                        && !new Isolation(rows, isolated).hidesGroup(name, viewer);
                 return scan.visit(row.key(), listed, groups.size() == groupsMax)
                         && (!listed || groups.add(view(rows, viewer, name, record)));
             });

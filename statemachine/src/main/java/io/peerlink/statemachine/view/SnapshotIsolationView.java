@@ -1,7 +1,6 @@
 package io.peerlink.statemachine.view;
 
 import io.peerlink.statemachine.IsolationView;
-import io.peerlink.statemachine.state.GroupVisibility;
 import io.peerlink.statemachine.state.Isolation;
 import io.peerlink.statemachine.store.ReadSnapshot;
 import io.peerlink.statemachine.store.RocksStore;
@@ -26,12 +25,12 @@ final class SnapshotIsolationView implements IsolationView {
 
     @Override
     public boolean hidesGroup(String group, String viewer) {
-        return test(rows -> hidesGroup(rows, isolated, group, viewer));
+        return test(rows -> new Isolation(rows, isolated).hidesGroup(group, viewer));
     }
 
-    static boolean hidesGroup(Rows rows, Set<String> isolated, String group, String viewer) {
-        return !new Isolation(rows, isolated).permitsJoin(group, viewer)
-                && GroupVisibility.rights(rows, group, viewer) == null;
+    /** See {@link Isolation#hides}. */
+    boolean hides(String name, String viewer) {
+        return test(rows -> new Isolation(rows, isolated).hides(name, viewer));
     }
 
     private boolean test(Predicate<Rows> hidden) {

@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -32,14 +33,19 @@ final class SnapshotQueueView implements QueueView {
 
     private final RocksStore store;
     private final RunCache runs;
+    private final Predicate<String> hidden;
 
-    SnapshotQueueView(RocksStore store, RunCache runs) {
+    SnapshotQueueView(RocksStore store, RunCache runs, Predicate<String> hidden) {
+        this.hidden = hidden;
         this.store = store;
         this.runs = runs;
     }
 
     @Override
     public Optional<Summary> summary(String queue) {
+        if (hidden.test(queue)) {
+            return Optional.empty();
+        }
         try (ReadSnapshot rows = store.snapshot()) {
             return summary(rows, queue);
         }

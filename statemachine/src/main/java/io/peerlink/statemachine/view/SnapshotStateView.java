@@ -46,6 +46,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Serves each query from its own snapshot, or from the recent changes. Thread-safe. */
@@ -53,7 +54,8 @@ public final class SnapshotStateView implements StateView {
     private final RocksStore store;
     private final RunningHash hashes;
     private final LastProposals lastProposals;
-    private final RunCache runs = new RunCache();
+    private final RunCache runs;
+    private final Predicate<String> hidden;
     private volatile Applied applied;
 
     /** The position, clock, epoch and format after the last applied entry. */
@@ -64,6 +66,8 @@ public final class SnapshotStateView implements StateView {
         this.lastProposals = lastProposals;
         this.store = store;
         this.hashes = hashes;
+        this.runs = new RunCache();
+        this.hidden = name -> false;
         this.applied = query(rows -> {
             var record = rows.get(Tables.APPLIED, Tables.appliedKey());
             if (record == null) {
@@ -78,6 +82,22 @@ public final class SnapshotStateView implements StateView {
                     record.getEpoch(),
                     Math.max(Formats.BASELINE, record.getClusterFormat()));
         });
+    }
+
+    private SnapshotStateView(SnapshotStateView whole, Predicate<String> hidden) {
+        this.store = whole.store;
+        this.hashes = whole.hashes;
+        this.lastProposals = whole.lastProposals;
+        this.runs = whole.runs;
+        this.applied = whole.applied;
+        this.hidden = hidden;
+    }
+
+    @Override
+    public StateView seenBy(String viewer, Set<String> isolated) {
+        return isolated.isEmpty()
+                ? this
+                : new SnapshotStateView(this, name -> new SnapshotIsolationView(store, isolated).hides(name, viewer));
     }
 
     /** Called by the apply thread when an entry is committed. */
@@ -112,6 +132,9 @@ public final class SnapshotStateView implements StateView {
 
     @Override
     public Optional<InboxState> inboxState(String peer) {
+        if (hidden.test(peer)) {
+            return Optional.empty();
+        }
         return query(rows -> Optional.ofNullable(rows.get(Tables.CURSORS, KeyCodec.name(peer)))
                 .map(cursor -> new InboxState(cursor.getConfirmed(), cursor.getHead(), cursor.getWaitingBytes())));
     }
@@ -237,7 +260,9 @@ public final class SnapshotStateView implements StateView {
 
     @Override
     public Optional<List<MemberView>> members(String group, String afterPeer, int membersMax) {
-        return query(rows -> AccessReader.members(rows, group, afterPeer, membersMax));
+        return hidden.test(group)
+                ? Optional.empty()
+                : query(rows -> AccessReader.members(rows, group, afterPeer, membersMax));
     }
 
     @Override
@@ -281,7 +306,7 @@ public final class SnapshotStateView implements StateView {
 
     @Override
     public QueueView queues() {
-        return new SnapshotQueueView(store, runs);
+        return new SnapshotQueueView(store, runs, hidden);
     }
 
     @Override

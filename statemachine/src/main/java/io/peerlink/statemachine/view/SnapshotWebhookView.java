@@ -6,6 +6,7 @@ import io.peerlink.statemachine.WebhookView;
 import io.peerlink.statemachine.state.Peers;
 import io.peerlink.statemachine.state.RestoreHold;
 import io.peerlink.statemachine.state.Tables;
+import io.peerlink.statemachine.state.Webhooks;
 import io.peerlink.statemachine.store.KeyCodec;
 import io.peerlink.statemachine.store.ReadSnapshot;
 import io.peerlink.statemachine.store.RocksStore;
@@ -52,8 +53,9 @@ final class SnapshotWebhookView implements WebhookView {
                 record.getUrl(),
                 record.getNotifyAfterMs(),
                 record.getSecret(),
-                record.getPreviousSecret(),
-                record.getPreviousUntilMs(),
+                Webhooks.replacedSecrets(record).stream()
+                        .map(replaced -> new ReplacedSecret(replaced.getSecret(), replaced.getUntilMs()))
+                        .toList(),
                 record.getPaused()
                         || RestoreHold.isOn(rows)
                         || (record.getNotifyAfterMs() == 0

@@ -1,12 +1,15 @@
 package io.peerlink.server.edge.protocol;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.Message;
 import io.peerlink.log.v1.Command;
 import io.peerlink.log.v1.WebhookCommand;
 import io.peerlink.log.v1.WebhookProgress;
 import io.peerlink.protocol.v1.Failure;
 import io.peerlink.protocol.v1.SetWebhookRequest;
+import io.peerlink.protocol.v1.WebhookSelection;
 import io.peerlink.server.edge.auth.Principal;
+import io.peerlink.server.edge.auth.Signatures;
 import io.peerlink.statemachine.WebhookView;
 import io.peerlink.statemachine.WebhookView.Webhook;
 
@@ -19,6 +22,7 @@ public final class WebhookMapper {
                 caller,
                 request.getIssuer(),
                 WebhookCommand.newBuilder()
+                        .setIdempotencyKey(key(caller, request.getIdempotencyKey(), request))
                         .setSet(WebhookCommand.Set.newBuilder()
                                 .setUrl(request.getUrl())
                                 .setUntilRead(request.getUntilRead())
@@ -26,8 +30,21 @@ public final class WebhookMapper {
                                 .setSecret(secret)));
     }
 
-    public static Command rotate(Principal caller, String issuer, ByteString secret) {
-        return change(caller, issuer, WebhookCommand.newBuilder().setRotate(secret));
+    public static Command rotate(Principal caller, WebhookSelection request, ByteString secret) {
+        return change(
+                caller,
+                request.getIssuer(),
+                WebhookCommand.newBuilder()
+                        .setIdempotencyKey(key(caller, request.getIdempotencyKey(), request))
+                        .setRotate(secret));
+    }
+
+    /** A repeat returns a stored secret, so the hash covers the caller. Another token cannot read the secret by guessing the key. */
+    private static ByteString key(Principal caller, String idempotencyKey, Message request) {
+        return idempotencyKey.isEmpty()
+                ? ByteString.EMPTY
+                : Signatures.sha256(ByteString.copyFrom(Signatures.fields(
+                        ByteString.copyFromUtf8(caller.peer()), caller.tokenHash(), request.toByteString())));
     }
 
     public static Command remove(Principal caller, String issuer) {

@@ -1,6 +1,7 @@
 package io.peerlink.server.edge.webhook;
 
 import com.google.protobuf.ByteString;
+import io.peerlink.log.v1.Command;
 import io.peerlink.protocol.v1.ErrorCode;
 import io.peerlink.protocol.v1.ListWebhooksRequest;
 import io.peerlink.protocol.v1.ListWebhooksResponse;
@@ -63,11 +64,10 @@ public final class WebhookHandler {
                                 + ErrorMapper.limit(context.config().webhooks().max(), "webhooks.max"),
                         "ask an operator to raise the limit");
             }
-            ByteString secret = newSecret();
-            return done().submit(
-                            writes.batcher(), caller.peer(), WebhookMapper.set(caller, request, notifyAfterMs, secret))
-                    .thenApply(done -> response(
-                            secret, notifyAfterMs > 0 ? WebhookMode.WEBHOOK_NOTIFY : WebhookMode.WEBHOOK_DELIVER));
+            return replaceSecret(
+                    caller,
+                    WebhookMapper.set(caller, request, notifyAfterMs, newSecret()),
+                    notifyAfterMs > 0 ? WebhookMode.WEBHOOK_NOTIFY : WebhookMode.WEBHOOK_DELIVER);
         });
     }
 
@@ -76,13 +76,15 @@ public final class WebhookHandler {
     }
 
     public CompletableFuture<WebhookSecret> rotate(Principal caller, WebhookSelection selection) {
-        ByteString secret = newSecret();
         return get(caller, selection)
-                .thenCompose(webhook -> done().submit(
-                                writes.batcher(),
-                                caller.peer(),
-                                WebhookMapper.rotate(caller, selection.getIssuer(), secret))
-                        .thenApply(done -> response(secret, webhook.getMode())));
+                .thenCompose(webhook ->
+                        replaceSecret(caller, WebhookMapper.rotate(caller, selection, newSecret()), webhook.getMode()));
+    }
+
+    private CompletableFuture<WebhookSecret> replaceSecret(Principal caller, Command command, WebhookMode mode) {
+        return CommandFuture.repeatable(Outcome.SecretSet.class, writes.mapper())
+                .submit(writes.batcher(), caller.peer(), command)
+                .thenApply(set -> response(set.secret(), mode));
     }
 
     public CompletableFuture<WebhookTestResult> test(Principal caller, WebhookSelection selection) {

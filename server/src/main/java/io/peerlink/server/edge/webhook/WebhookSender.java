@@ -14,6 +14,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
@@ -84,12 +85,14 @@ public final class WebhookSender {
         long nowMs = clockMs.getAsLong();
         String timestamp = Long.toString(TimeUnit.MILLISECONDS.toSeconds(nowMs));
         String prefix = post.id() + "." + timestamp + ".";
-        String previous =
-                nowMs < webhook.previousUntilMs() ? " " + signature(webhook.previousSecret(), prefix, body) : "";
         Map<String, String> headers = new TreeMap<>(post.traceHeaders());
         headers.put("webhook-id", post.id());
         headers.put("webhook-timestamp", timestamp);
-        headers.put("webhook-signature", signature(webhook.secret(), prefix, body) + previous);
+        headers.put(
+                "webhook-signature",
+                webhook.secretsAt(nowMs).stream()
+                        .map(secret -> signature(secret, prefix, body))
+                        .collect(Collectors.joining(" ")));
         return headers;
     }
 

@@ -79,13 +79,7 @@ public final class BackEndApplier {
                 exists ? null : new CreateGroupApplier(state).createManaged(issuer, backEnd, command.getGroup());
         return refusal != null
                 ? new Outcome.Refused(refusal)
-                : new Outcome.GroupPut(
-                        !exists,
-                        add(
-                                backEnd,
-                                issuer,
-                                command.getMembers(),
-                                state.groups().roleOfJoiner(group)));
+                : new Outcome.GroupPut(!exists, add(backEnd, issuer, command.getMembers(), null));
     }
 
     private boolean manages(String issuer, String group) {
@@ -94,8 +88,9 @@ public final class BackEndApplier {
 
     private Outcome addMembers(String backEnd, String issuer, BackEndCommand.AddMembers command) {
         String group = command.getJoin().getGroup();
-        if (state.nameKind(group) != NameKind.GROUP) {
-            boolean used = state.nameKind(group) == NameKind.PEER || state.nameKind(group) == NameKind.QUEUE;
+        NameKind kind = state.nameKindFor(backEnd, group);
+        if (kind != NameKind.GROUP) {
+            boolean used = kind == NameKind.PEER || kind == NameKind.QUEUE;
             return new Outcome.Refused(used ? Rejection.NOT_A_GROUP : Rejection.UNKNOWN_NAME);
         }
         Role role = command.hasRole()
@@ -105,10 +100,13 @@ public final class BackEndApplier {
             return new Outcome.Refused(Rejection.BAD_REQUEST);
         }
         Rejection refusal = refusal(state.groups().rights(group, backEnd), role);
-        return refusal != null ? new Outcome.Refused(refusal) : add(backEnd, issuer, command, role);
+        return refusal != null
+                ? new Outcome.Refused(refusal)
+                : add(backEnd, issuer, command, command.hasRole() ? role : null);
     }
 
-    private Outcome.MembersAdded add(String backEnd, String issuer, BackEndCommand.AddMembers command, Role role) {
+    private Outcome.MembersAdded add(
+            String backEnd, String issuer, BackEndCommand.AddMembers command, @Nullable Role role) {
         String group = command.getJoin().getGroup();
         state.chargeScan((long) COST_PER_MEMBER * command.getPeersCount());
         state.groups().beforeManyJoins(group);

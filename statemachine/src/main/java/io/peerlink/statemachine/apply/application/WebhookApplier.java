@@ -16,14 +16,11 @@ import io.peerlink.statemachine.state.EntryState;
 import io.peerlink.statemachine.state.Tables;
 import io.peerlink.statemachine.state.Tokens;
 import io.peerlink.statemachine.store.KeyCodec;
-import java.time.Duration;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Changes webhooks, and records the results of their posts. */
 public final class WebhookApplier {
-    /** The time that an endpoint has to install a new secret. */
-    private static final long SECRET_OVERLAP_MS = Duration.ofHours(24).toMillis();
-
     private final EntryState state;
 
     public WebhookApplier(EntryState state) {
@@ -40,9 +37,15 @@ public final class WebhookApplier {
         }
         String owner = WebhookView.owner(peer, command.getIssuer());
         WebhookRecord before = state.webhooks().find(owner);
-        switch (command.getKindCase()) {
+        WebhookSecrets secrets = new WebhookSecrets(state, command);
+        Optional<ByteString> repeated = Optional.ofNullable(before).flatMap(secrets::ofRepeat);
+        if (repeated.isPresent()) {
+            return new Outcome.SecretSet(repeated.get());
+        }
+        return switch (command.getKindCase()) {
             case SET -> {
-                WebhookRecord.Builder webhook = set(before, command.getSet()).setSetBy(peer);
+                WebhookRecord.Builder webhook =
+                        set(before, command.getSet(), secrets).setSetBy(peer);
                 if (state.entry().reached(Formats.VERSION_0_4)) {
                     webhook.setToken(Tokens.id(command.getCaller().getToken()))
                             .clearTokenAncestors()
@@ -52,38 +55,32 @@ public final class WebhookApplier {
                             .setUntilRead(command.getSet().getUntilRead());
                 }
                 state.webhooks().put(owner, webhook);
+                yield new Outcome.SecretSet(command.getSet().getSecret());
             }
             case ROTATE -> {
                 if (before == null) {
-                    return new Outcome.Refused(Rejection.UNKNOWN_WEBHOOK);
+                    yield new Outcome.Refused(Rejection.UNKNOWN_WEBHOOK);
                 }
-                state.webhooks().put(owner, withSecret(before, command.getRotate()));
+                state.webhooks().put(owner, secrets.replace(before, command.getRotate()));
+                yield new Outcome.SecretSet(command.getRotate());
             }
-            case REMOVE -> state.webhooks().remove(owner);
-            case KIND_NOT_SET -> {
-                return new Outcome.Refused(Rejection.BAD_REQUEST);
+            case REMOVE -> {
+                state.webhooks().remove(owner);
+                yield new Outcome.Done();
             }
-        }
-        return new Outcome.Done();
+            case KIND_NOT_SET -> new Outcome.Refused(Rejection.BAD_REQUEST);
+        };
     }
 
-    private WebhookRecord.Builder set(@Nullable WebhookRecord before, WebhookCommand.Set command) {
-        WebhookRecord.Builder webhook = before == null
-                ? WebhookRecord.newBuilder().setSecret(command.getSecret())
-                : withSecret(before, command.getSecret());
+    private WebhookRecord.Builder set(
+            @Nullable WebhookRecord before, WebhookCommand.Set command, WebhookSecrets secrets) {
+        WebhookRecord.Builder webhook = secrets.replace(before, command.getSecret());
         if (before == null || (before.getNotifyAfterMs() == 0) != (command.getNotifyAfterMs() == 0)) {
             webhook.setGeneration(state.entry().position().index()).setCreatedAtMs(state.clockMs());
         }
         return webhook.setUrl(command.getUrl())
                 .setNotifyAfterMs(command.getNotifyAfterMs())
                 .clearPaused();
-    }
-
-    private WebhookRecord.Builder withSecret(WebhookRecord before, ByteString secret) {
-        return before.toBuilder()
-                .setSecret(secret)
-                .setPreviousSecret(before.getSecret())
-                .setPreviousUntilMs(state.clockMs() + SECRET_OVERLAP_MS);
     }
 
     public Outcome progress(WebhookProgress command) {

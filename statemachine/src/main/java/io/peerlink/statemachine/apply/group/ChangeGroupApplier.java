@@ -10,8 +10,12 @@ import io.peerlink.statemachine.Formats;
 import io.peerlink.statemachine.Outcome.RequestResult;
 import io.peerlink.statemachine.Rejection;
 import io.peerlink.statemachine.apply.queue.QueueApplier;
+import io.peerlink.statemachine.state.DueTask;
+import io.peerlink.statemachine.state.Entitlements;
 import io.peerlink.statemachine.state.EntryState;
 import io.peerlink.statemachine.state.GroupVisibility;
+import io.peerlink.statemachine.state.Interval;
+import io.peerlink.statemachine.state.Revisions;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -37,8 +41,15 @@ public final class ChangeGroupApplier {
 
     public RequestResult apply(String caller, ChangeGroup request) {
         String group = request.getGroup();
-        Rejection refusal = switch (state.nameKind(group)) {
-            case NAME_KIND_UNSPECIFIED, DELETED_GROUP -> Rejection.UNKNOWN_NAME;
+        Rejection refusal = switch (state.nameKindFor(caller, group)) {
+            case NAME_KIND_UNSPECIFIED -> Rejection.UNKNOWN_NAME;
+            case DELETED_GROUP -> {
+                if (!deletesHistory(request) || !GroupVisibility.manages(state.transaction(), group, caller)) {
+                    yield Rejection.UNKNOWN_NAME;
+                }
+                deleteHistory(group);
+                yield null;
+            }
             case PEER -> Rejection.NOT_A_GROUP;
             case GROUP, QUEUE -> {
                 MemberRecord member = state.groups().rights(group, caller);
@@ -55,6 +66,12 @@ public final class ChangeGroupApplier {
     /** Changes a managed group with its back end's rights. An operator is not a peer, so it cannot invite. */
     public RequestResult applyAsOperator(ChangeGroup request) {
         String group = request.getGroup();
+        if (deletesHistory(request)
+                && state.nameKind(group) == NameKind.DELETED_GROUP
+                && state.groups().isManaged(group)) {
+            deleteHistory(group);
+            return new RequestResult.Done(group, state.clockMs());
+        }
         if (state.nameKind(group) != NameKind.GROUP || !state.groups().isManaged(group)) {
             return new RequestResult.Refused(Rejection.NOT_MANAGED);
         }
@@ -75,7 +92,7 @@ public final class ChangeGroupApplier {
                 yield null;
             }
             case SET_ROLE -> setRole(caller, actor, request);
-            case DELETE -> delete(actor, request.getGroup());
+            case DELETE -> delete(actor, request.getGroup(), deletesHistory(request));
             case UPDATE -> update(request);
             case CHANGE_NOT_SET -> Rejection.BAD_REQUEST;
         };
@@ -100,7 +117,7 @@ public final class ChangeGroupApplier {
         ChangeGroup.Invite limits = request.getInvite();
         PeerRecord invitee = state.peers().find(peer);
         if (invitee == null) {
-            return state.nameKind(peer) == NameKind.NAME_KIND_UNSPECIFIED
+            return state.nameKindFor(caller, peer) == NameKind.NAME_KIND_UNSPECIFIED
                     ? Rejection.UNKNOWN_NAME
                     : Rejection.NOT_A_PEER;
         }
@@ -172,7 +189,11 @@ public final class ChangeGroupApplier {
             return Rejection.PEER_NOT_A_MEMBER;
         }
         if (ban && !state.groups().isBanned(group, peer)) {
-            if (state.peers().find(peer) == null) {
+            boolean isKnown = invited
+                    || state.nameKindFor(caller, peer) == NameKind.PEER
+                    || member != null
+                    || Entitlements.isParticipant(state.transaction(), group, peer);
+            if (!isKnown) {
                 return Rejection.UNKNOWN_NAME;
             }
             GroupRecord record = state.groups().find(group);
@@ -226,9 +247,12 @@ public final class ChangeGroupApplier {
         return null;
     }
 
-    private @Nullable Rejection delete(MemberRecord actor, String group) {
+    private @Nullable Rejection delete(MemberRecord actor, String group, boolean withHistory) {
         if (actor.getRole() != Role.ROLE_OWNER) {
             return Rejection.ROLE_TOO_LOW;
+        }
+        if (withHistory && state.nameKind(group) == NameKind.QUEUE) {
+            return Rejection.NOT_A_GROUP;
         }
         if (ended >= ENDED_MAX) {
             return Rejection.RATE_LIMITED;
@@ -238,7 +262,23 @@ public final class ChangeGroupApplier {
             new QueueApplier(state).delete(group);
         }
         state.groups().delete(group, state.messages().of(group).lastSequence());
+        if (withHistory) {
+            deleteHistory(group);
+        }
         return null;
+    }
+
+    private boolean deletesHistory(ChangeGroup request) {
+        return request.getDelete().getHistory() && state.entry().reached(Formats.VERSION_0_6);
+    }
+
+    /** Ticks cancel the pending messages, and trimming deletes the messages. */
+    private void deleteHistory(String group) {
+        long last = state.messages().of(group).lastSequence();
+        if (state.groups().deleteHistory(group, last) && last > 0) {
+            new Revisions(state, group).erased(new Interval(1, last));
+            state.taskQueue().put(new DueTask(DueTask.Type.HISTORY_DELETION, state.clockMs(), group, 1, last, ""));
+        }
     }
 
     /** Returns true if the actor is an owner or has a higher role than the other member. */

@@ -82,7 +82,7 @@ public final class CreateGroupApplier {
             case PEER, DELETED_GROUP -> new RequestResult.Refused(Rejection.NAME_TAKEN);
             case GROUP, QUEUE ->
                 new RequestResult.Refused(
-                        state.nameKind(group) == kind ? Rejection.GROUP_EXISTS : Rejection.NAME_TAKEN);
+                        state.nameKindFor(peer, group) == kind ? Rejection.GROUP_EXISTS : Rejection.NAME_TAKEN);
             case NAME_KIND_UNSPECIFIED -> {
                 Rejection refusal = nameRefusal(request);
                 if (refusal != null) {

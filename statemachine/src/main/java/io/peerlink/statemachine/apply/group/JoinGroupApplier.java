@@ -3,6 +3,7 @@ package io.peerlink.statemachine.apply.group;
 import io.peerlink.log.v1.JoinGroup;
 import io.peerlink.state.v1.GroupRecord;
 import io.peerlink.state.v1.Role;
+import io.peerlink.statemachine.Formats;
 import io.peerlink.statemachine.Outcome.RequestResult;
 import io.peerlink.statemachine.Rejection;
 import io.peerlink.statemachine.state.EntryState;
@@ -23,7 +24,7 @@ public final class JoinGroupApplier {
                 && state.groups().member(group, peer) == null) {
             return new RequestResult.Refused(Rejection.INVITATION_NEEDED);
         }
-        return switch (state.nameKind(group)) {
+        return switch (state.nameKindFor(peer, group)) {
             case NAME_KIND_UNSPECIFIED, DELETED_GROUP -> new RequestResult.Refused(Rejection.UNKNOWN_NAME);
             case PEER -> new RequestResult.Refused(Rejection.NOT_A_GROUP);
             case GROUP, QUEUE -> {
@@ -54,8 +55,12 @@ public final class JoinGroupApplier {
         };
     }
 
-    /** Adds a peer on an admin's authority, which counts as an invitation. Returns null, or why the peer was not added. */
-    public @Nullable Rejection add(String peer, JoinGroup request, Role role) {
+    /**
+     * Adds a peer on an admin's authority, which counts as an invitation. Returns null, or why the peer was not added.
+     *
+     * @param named null if the request names no role, in which case a former reader stays a reader
+     */
+    public @Nullable Rejection add(String peer, JoinGroup request, @Nullable Role named) {
         String group = request.getGroup();
         Rejection refusal = refusal(peer, request, true);
         if (refusal != null) {
@@ -65,7 +70,11 @@ public final class JoinGroupApplier {
             state.peers().uninvite(peer, group);
             state.groups().countInvited(group, peer, -1);
         }
-        state.groups().removeFormerReader(group, peer);
+        boolean reads =
+                state.groups().removeFormerReader(group, peer) && state.entry().reached(Formats.VERSION_0_6);
+        Role role = named != null
+                ? named
+                : reads ? Role.ROLE_READER : state.groups().roleOfJoiner(group);
         state.groups().join(group, peer, state.messages().of(group).lastSequence(), role);
         return null;
     }

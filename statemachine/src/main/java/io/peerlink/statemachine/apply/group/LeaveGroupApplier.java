@@ -54,7 +54,8 @@ public final class LeaveGroupApplier {
 
     public RequestResult apply(String peer, LeaveGroup request) {
         String group = request.getGroup();
-        return switch (state.nameKind(group)) {
+        // A peer can decline an invitation from before an isolation.
+        return switch (state.peers().isInvited(peer, group) ? state.nameKind(group) : state.nameKindFor(peer, group)) {
             case NAME_KIND_UNSPECIFIED -> new RequestResult.Refused(Rejection.UNKNOWN_NAME);
             case PEER -> new RequestResult.Refused(Rejection.NOT_A_GROUP);
             case GROUP, QUEUE, DELETED_GROUP -> {

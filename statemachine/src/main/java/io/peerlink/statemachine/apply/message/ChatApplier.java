@@ -41,7 +41,7 @@ public final class ChatApplier {
         this.command = command;
         this.peer = command.getCaller().getPeer();
         String name = command.getConversation();
-        this.conversation = state.nameKind(name) == NameKind.PEER ? Conversations.direct(peer, name) : name;
+        this.conversation = state.nameKindFor(peer, name) == NameKind.PEER ? Conversations.direct(peer, name) : name;
     }
 
     public Outcome apply() {

@@ -35,7 +35,8 @@ public final class ScheduleRevocation {
         ofToken(sender, ALL_CREDENTIALS);
     }
 
-    public void ofToken(String sender, long token) {
+    /** Returns true if the first step found a schedule to fail. */
+    public boolean ofToken(String sender, long token) {
         PeerRecord peer = Objects.requireNonNull(state.peers().find(sender));
         if (peer.getSchedules() > 0 && state.entry().reached(Formats.VERSION_0_4)) {
             RevocationRecord revocation = RevocationRecord.newBuilder()
@@ -44,6 +45,7 @@ public final class ScheduleRevocation {
                     .build();
             state.chargeScan(step(sender, token, revocation, Math.min(ROWS_PER_STEP, state.scanBudgetLeft())));
         }
+        return Objects.requireNonNull(state.peers().find(sender)).getSchedules() < peer.getSchedules();
     }
 
     public void resume(DueTask due, RowBudget budget) {

@@ -86,7 +86,7 @@ public final class SendMessageApplier {
     /** Sends {@code bodies}, which are some or all of the request's bodies, and returns the result of the first. */
     public RequestResult apply(String sender, SendMessage requested, List<ByteString> bodies) {
         SendMessage request = requested;
-        if (isMisdirectedJob(request)) {
+        if (isMisdirectedJob(sender, request)) {
             return new RequestResult.Refused(Rejection.ORDER_WITHOUT_QUEUE);
         }
         Route route = knownRoute(sender, request.getTo());
@@ -220,7 +220,7 @@ public final class SendMessageApplier {
     /** Returns why the sender may not send to this name, or null if it may. */
     @Nullable Rejection refusal(String sender, SendMessage request, NameKind kind) {
         String to = request.getTo();
-        if (isMisdirectedJob(request)) {
+        if (isMisdirectedJob(sender, request)) {
             return Rejection.ORDER_WITHOUT_QUEUE;
         }
         return switch (kind) {
@@ -228,7 +228,7 @@ public final class SendMessageApplier {
             case GROUP, QUEUE -> {
                 MemberRecord member = state.groups().rights(to, sender);
                 if (member == null) {
-                    yield Rejection.NOT_A_MEMBER;
+                    yield state.nameKindFor(sender, to) == kind ? Rejection.NOT_A_MEMBER : Rejection.UNKNOWN_NAME;
                 }
                 yield member.getRole() == Role.ROLE_READER ? Rejection.READ_ONLY : null;
             }
@@ -237,10 +237,10 @@ public final class SendMessageApplier {
         };
     }
 
-    private boolean isMisdirectedJob(SendMessage request) {
+    private boolean isMisdirectedJob(String sender, SendMessage request) {
         return !request.getOrderKey().isEmpty()
                 && state.entry().reached(Formats.VERSION_0_4)
-                && (state.nameKind(request.getTo()) != NameKind.QUEUE
+                && (state.nameKindFor(sender, request.getTo()) != NameKind.QUEUE
                         || request.getOrderKey().indexOf(0) >= 0);
     }
 

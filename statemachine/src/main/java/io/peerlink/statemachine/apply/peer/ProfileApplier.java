@@ -32,17 +32,33 @@ public final class ProfileApplier {
             // A deletion leaves no row in UNLISTED_PROFILES.
             state.peers().setStaysUnlisted(peer, !listed && request.getTermsCount() == 0);
         }
-        Directory.replace(
-                state.transaction(),
-                peer,
-                ProfileRecord.newBuilder()
-                        .setDisplayName(request.getDisplayName())
-                        .setDescription(request.getDescription())
-                        .addAllTags(request.getTagsList())
-                        .addAllTerms(request.getTermsList())
-                        .build(),
-                listed);
+        ProfileRecord.Builder profile = ProfileRecord.newBuilder()
+                .setDisplayName(request.getDisplayName())
+                .setDescription(request.getDescription())
+                .addAllTags(request.getTagsList())
+                .addAllTerms(request.getTermsList());
+        if (state.entry().reached(Formats.VERSION_0_6)) {
+            keepUnnamedFields(peer, request, profile);
+        }
+        Directory.replace(state, peer, profile.build(), listed);
         return new RequestResult.Done(peer, state.clockMs());
+    }
+
+    /** Another request may have changed the profile since the router read these fields into the command. */
+    private void keepUnnamedFields(String peer, SetProfile request, ProfileRecord.Builder profile) {
+        ProfileRecord stored = Objects.requireNonNullElse(
+                Directory.find(state.transaction(), peer), ProfileRecord.getDefaultInstance());
+        // Only the router can compute terms. An unlisted profile from before log format 17 has none, and the command
+        // has its name.
+        if (request.getKeepDisplayName() && stored.getTermsCount() > 0) {
+            profile.setDisplayName(stored.getDisplayName()).clearTerms().addAllTerms(stored.getTermsList());
+        }
+        if (request.getKeepDescription()) {
+            profile.setDescription(stored.getDescription());
+        }
+        if (request.getKeepTags()) {
+            profile.clearTags().addAllTags(stored.getTagsList());
+        }
     }
 
     public RequestResult hidePresence(String peer, HidePresence request) {

@@ -95,6 +95,12 @@ public final class RegisterPeerApplier {
             // The locked key may have been stolen, so registering it again would restore the thief's access.
             return new Outcome.Refused(Rejection.WRONG_KEY);
         }
+        if (peer.getSuspended()
+                && peer.getUnlock().equals(command.getInvite())
+                && state.entry().reached(Formats.VERSION_0_6)) {
+            // The peer would keep its groups, and leave the issuer that suspended it.
+            return new Outcome.Refused(Rejection.SUSPENDED);
+        }
         // A locked name can be recovered only with the code that was created by the lock.
         if (!useUnlockCode(peer, command)) {
             return new Outcome.Refused(Rejection.INVITE_INVALID);

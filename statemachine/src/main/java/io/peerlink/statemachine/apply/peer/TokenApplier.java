@@ -6,6 +6,7 @@ import io.peerlink.log.v1.CreateToken;
 import io.peerlink.log.v1.JwtGrant;
 import io.peerlink.log.v1.RevokeToken;
 import io.peerlink.log.v1.TokenGrant;
+import io.peerlink.state.v1.PeerRecord;
 import io.peerlink.statemachine.Effect;
 import io.peerlink.statemachine.Formats;
 import io.peerlink.statemachine.Outcome;
@@ -16,14 +17,17 @@ import io.peerlink.statemachine.apply.message.ScheduleRevocation;
 import io.peerlink.statemachine.apply.shared.Callers;
 import io.peerlink.statemachine.state.EntryState;
 import io.peerlink.statemachine.state.Tokens;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Creates and revokes API tokens. Creating one also deletes the peer's expired tokens. */
 public final class TokenApplier {
     private static final long TTL_MS_MAX = Long.MAX_VALUE / 4;
     private static final int ID_BYTES = 8;
+    private static final int ENDED_ANCESTORS_PER_END = 16;
 
     private final EntryState state;
 
@@ -57,16 +61,25 @@ public final class TokenApplier {
                 state.tokens().add(peer, grant, expiresAtMs, lineage(command.getCaller(), live)));
     }
 
-    /** Returns the caller's token and its ancestors. Only a live token can be revoked, so years of rotation do not lengthen the list. */
+    /**
+     * Returns the caller's token and its ancestors. Years of rotation must not lengthen the list, so it keeps only the oldest and the newest
+     * of those that have ended. The oldest stay, so that a thief cannot hide a token's origin by replacing it repeatedly.
+     */
     private List<Long> lineage(Caller caller, List<TokenView> live) {
-        if (!state.entry().reached(Formats.VERSION_0_5)) {
+        if (!state.entry().reached(Formats.VERSION_0_5) || caller.getToken().isEmpty()) {
             return List.of();
         }
-        List<Long> ancestors = state.tokens().ancestors(caller.getPeer(), caller.getToken());
-        return live.stream()
-                .filter(token -> token.hash().equals(caller.getToken()) || ancestors.contains(Tokens.id(token.hash())))
-                .map(token -> Tokens.id(token.hash()))
-                .toList();
+        List<Long> lineage = new ArrayList<>(state.tokens().ancestors(caller.getPeer(), caller.getToken()));
+        lineage.add(Tokens.id(caller.getToken()));
+        List<Long> liveIds = live.stream().map(token -> Tokens.id(token.hash())).toList();
+        if (!state.entry().reached(Formats.VERSION_0_6)) {
+            return liveIds.stream().filter(lineage::contains).toList();
+        }
+        List<Long> ended = lineage.stream().filter(id -> !liveIds.contains(id)).toList();
+        if (ended.size() > 2 * ENDED_ANCESTORS_PER_END) {
+            lineage.removeAll(ended.subList(ENDED_ANCESTORS_PER_END, ended.size() - ENDED_ANCESTORS_PER_END));
+        }
+        return lineage;
     }
 
     /** Returns the credential whose scopes and expiry bound a new token; null for a key. */
@@ -85,18 +98,51 @@ public final class TokenApplier {
             return new Outcome.Refused(refusal);
         }
         String peer = command.getCaller().getPeer();
-        if (command.getId().size() != ID_BYTES
-                || Tokens.all(state.transaction(), peer).stream()
-                        .noneMatch(token -> token.hash().startsWith(command.getId()))) {
+        long id = command.getId().size() == ID_BYTES ? Tokens.id(command.getId()) : 0;
+        boolean leaked =
+                (byOperator || command.getCompromised()) && state.entry().reached(Formats.VERSION_0_4);
+        boolean remembers = state.entry().reached(Formats.VERSION_0_6);
+        boolean exists = command.getId().size() == ID_BYTES
+                && Tokens.all(state.transaction(), peer).stream()
+                        .anyMatch(token -> token.hash().startsWith(command.getId()));
+        // The id 0 stands for the credentials that are not tokens.
+        if (!exists && !(leaked && remembers && id != 0 && findTraces(peer, id))) {
             return new Outcome.Refused(Rejection.UNKNOWN_TOKEN);
         }
         remove(peer, List.of(command.getId()));
-        if ((byOperator || command.getCompromised()) && state.entry().reached(Formats.VERSION_0_4)) {
-            long leaked = Tokens.id(command.getId());
-            remove(peer, descendants(command.getCaller(), leaked));
-            endAuthority(peer, leaked);
+        if (remembers) {
+            state.peers().tokenRevoked(peer, id);
+        }
+        if (leaked) {
+            endTraces(command.getCaller(), id);
         }
         return new Outcome.AccessChanged(state.clockMs());
+    }
+
+    private void endTraces(Caller caller, long id) {
+        String peer = caller.getPeer();
+        List<ByteString> descendants = descendants(caller, id);
+        remove(peer, descendants);
+        webhookOwners(peer).forEach(owner -> state.webhooks().revoke(owner, peer, id));
+        new ScheduleRevocation(state).ofToken(peer, id);
+        if (state.entry().reached(Formats.VERSION_0_6)) {
+            // What a descendant created after the token had ended may not list that token.
+            descendants.forEach(descendant -> endTraces(caller, Tokens.id(descendant)));
+        }
+    }
+
+    /** Returns true if a token with this id has existed. Only the search that fails its schedules can find them. */
+    private boolean findTraces(String peer, long id) {
+        PeerRecord record = state.peers().findActive(peer);
+        return record != null
+                && (record.getRevokedTokensList().contains(id)
+                        || Tokens.all(state.transaction(), peer).stream()
+                                .anyMatch(token -> state.tokens()
+                                        .ancestors(peer, token.hash())
+                                        .contains(id))
+                        || webhookOwners(peer)
+                                .anyMatch(owner -> state.webhooks().hasTraceOf(owner, peer, id))
+                        || new ScheduleRevocation(state).ofToken(peer, id));
     }
 
     private void remove(String peer, List<ByteString> ids) {
@@ -114,13 +160,8 @@ public final class TokenApplier {
                 .toList();
     }
 
-    private void endAuthority(String peer, long token) {
+    private Stream<String> webhookOwners(String peer) {
         String issuer = Objects.requireNonNull(state.peers().find(peer)).getBackEndOf();
-        long index = state.entry().position().index();
-        state.webhooks().revoke(peer, peer, token, index);
-        if (!issuer.isEmpty()) {
-            state.webhooks().revoke(WebhookView.owner(peer, issuer), peer, token, index);
-        }
-        new ScheduleRevocation(state).ofToken(peer, token);
+        return issuer.isEmpty() ? Stream.of(peer) : Stream.of(peer, WebhookView.owner(peer, issuer));
     }
 }

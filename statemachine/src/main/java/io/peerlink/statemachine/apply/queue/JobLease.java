@@ -13,6 +13,7 @@ import io.peerlink.statemachine.state.EntryState;
 import io.peerlink.statemachine.state.FailureReasons;
 import io.peerlink.statemachine.state.JobRange;
 import io.peerlink.statemachine.state.OpenQueue;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -34,6 +35,9 @@ final class JobLease {
     /** Limits the grace periods per lease, so that the leases of dead workers end even if the cluster stalls repeatedly. */
     private static final int GRACES_MAX = 3;
 
+    /** For this long after a lease has ended, a delayed duplicate of its request takes no jobs. Nobody would run them. */
+    private static final long REMEMBERED_MS = Duration.ofMinutes(5).toMillis();
+
     private final EntryState state;
     private final OpenQueue queue;
     private final JobLifecycle lifecycle;
@@ -52,6 +56,15 @@ final class JobLease {
     Outcome take(QueueCommand.Lease request, long incarnation) {
         int jobsMax = request.getJobsMax();
         LeaseRecord existing = queue.lease(worker, id);
+        if (existing == null && queue.hasEndedLease(worker, id)) {
+            return new Outcome.Leased(
+                    true,
+                    List.of(),
+                    state.clockMs(),
+                    queue.record().getLeaseMs(),
+                    queue.record().getMaxAttempts(),
+                    false);
+        }
         List<JobRange> jobs = existing == null
                 ? takeAvailable(Math.max(1, Math.min(jobsMax, JOBS_MAX)), request.getInstance())
                 : held(existing).stream()
@@ -248,6 +261,12 @@ final class JobLease {
                 rows.stream().filter(row -> row.isHeldBy(worker, id)).toList();
         held.forEach(mayBeUnstarted(lease, held) ? lifecycle::timeOutUncounted : lifecycle::timeOut);
         queue.deleteLease(worker, id);
+        if (state.entry().reached(Formats.VERSION_0_6)) {
+            queue.putEndedLease(worker, id);
+            state.taskQueue()
+                    .put(new DueTask(
+                            DueTask.Type.ENDED_LEASE, state.clockMs() + REMEMBERED_MS, queue.name(), id, 0, worker));
+        }
         if (lease.hasPrefetch()) {
             forgetIfLast(lease.getPrefetch().getIncarnation());
         }

@@ -23,6 +23,8 @@ import io.peerlink.statemachine.state.FinalStates;
 import io.peerlink.statemachine.state.Interval;
 import io.peerlink.statemachine.state.JobRange;
 import io.peerlink.statemachine.state.OpenQueue;
+import io.peerlink.statemachine.state.Tables;
+import io.peerlink.statemachine.store.KeyCodec;
 import org.jspecify.annotations.Nullable;
 
 /** Authorizes and executes queue commands, and runs the queues' timers. */
@@ -195,7 +197,7 @@ public final class QueueApplier {
             // The sender learns the result even if the worker was removed, or the queue deleted, while the job ran.
             return null;
         }
-        NameKind kind = state.nameKind(name);
+        NameKind kind = state.nameKindFor(isByOperator(command) ? "" : peer, name);
         if (kind != NameKind.QUEUE) {
             return kind == NameKind.PEER || kind == NameKind.GROUP ? Rejection.NOT_A_QUEUE : Rejection.UNKNOWN_NAME;
         }
@@ -246,6 +248,10 @@ public final class QueueApplier {
     public void timeOutLease(DueTask task, long nowMs, long servingSinceMs, RowBudget budget) {
         budget.charge(new JobLease(state, state.queues().of(task.name()), task.peer(), task.number())
                 .timeOut(nowMs, servingSinceMs));
+    }
+
+    public void forgetLease(DueTask task) {
+        state.transaction().delete(Tables.ENDED_LEASES, KeyCodec.numbered(task.name(), task.peer(), task.number()));
     }
 
     public void checkJobs(DueTask task, RowBudget budget) {

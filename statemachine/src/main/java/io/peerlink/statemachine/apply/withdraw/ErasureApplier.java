@@ -57,7 +57,7 @@ public final class ErasureApplier {
             state.invites().remove(state.peers().erase(peer));
             state.inboxes().of(peer).close();
             state.report(Effect.AccessEnded.ofPeer(peer, callerIncarnation, Rejection.ERASED));
-            Directory.replace(state.transaction(), peer, ProfileRecord.getDefaultInstance(), false);
+            Directory.replace(state, peer, ProfileRecord.getDefaultInstance(), false);
             store(
                     peer,
                     ErasureRecord.newBuilder()
