@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -63,21 +64,26 @@ final class OperationSweep implements AutoCloseable {
 
     /** Returns each call with its response or its error. */
     Map<Message, String> all(String token, Aim aim) {
-        return run(token, aim, operation -> true);
+        return run(token, aim, (operation, request) -> true);
+    }
+
+    /** Makes only the calls whose request, in text format, passes the filter. */
+    Map<Message, String> matching(String token, Aim aim, Predicate<String> filter) {
+        return run(token, aim, (operation, request) -> filter.test(operation.method() + " " + request));
     }
 
     Map<Message, String> reads(String token, Aim aim) {
-        return run(token, aim, operation -> operation.is(Operation.Trait.READ_ONLY));
+        return run(token, aim, (operation, request) -> operation.is(Operation.Trait.READ_ONLY));
     }
 
-    private Map<Message, String> run(String token, Aim aim, Predicate<Operation<?, ?>> selected) {
+    private Map<Message, String> run(String token, Aim aim, BiPredicate<Operation<?, ?>, Message> selected) {
         List<Map.Entry<Operation<?, ?>, Message>> calls = new ArrayList<>();
         Operations.all().stream()
                 .filter(operation -> operation.access() != Access.OPERATOR && operation.access() != Access.ANYONE)
-                .filter(selected)
                 .forEach(operation -> aim.subjects().stream()
                         .flatMap(subject -> variants(operation.request(), aim, subject).stream())
                         .distinct()
+                        .filter(request -> selected.test(operation, request))
                         .forEach(request -> calls.add(Map.entry(operation, request))));
         // After these, the other calls would fail for the wrong reason.
         calls.sort(Comparator.comparing(call ->

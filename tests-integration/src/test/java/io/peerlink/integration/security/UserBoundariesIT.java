@@ -15,6 +15,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -56,6 +58,12 @@ final class UserBoundariesIT {
             .toArray(String[]::new));
 
     private static final Map<String, Application> APPLICATIONS = new HashMap<>();
+
+    private static final AtomicInteger PROBES = new AtomicInteger();
+
+    /** All issuers share one set of names, so a creation reveals that a name is taken. The caller's own group must also outlast the calls. */
+    private static final Pattern NOT_COMPARED =
+            Pattern.compile("(?s)create_group|create_queue|/PutGroup|group: \"probe-.*delete");
 
     private final OperationSweep sweep = new OperationSweep(ROUTER.address());
 
@@ -142,6 +150,75 @@ final class UserBoundariesIT {
     void withoutIsolationTheSameCallsCross() {
         assertThat(crossings(Application.of("wide"), Application.of("wide-too")))
                 .containsExactly("read", "presence", "changed");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"north, south, user", "south, open, user", "plain, north, user", "north, south, back end"})
+    void everyNameAcrossTheBoundaryIsAnsweredLikeAnUnusedOne(String from, String to, String caller) {
+        Application intruders = Application.of(from);
+        assertThat(answersUnlikeThoseForUnusedNames(
+                        caller.equals("user") ? intruders.first() : intruders.backEnd(), from, Application.of(to)))
+                .isEmpty();
+    }
+
+    @Test
+    void withoutIsolationTheAnswersDiffer() {
+        assertThat(answersUnlikeThoseForUnusedNames(
+                        Application.of("wide").second(), "wide", Application.of("wide-too")))
+                .hasSizeGreaterThan(20);
+    }
+
+    /** Makes each call with the victims' names, and again with an "x" after each name. */
+    private List<String> answersUnlikeThoseForUnusedNames(WebClient caller, String issuer, Application victims) {
+        String own = "probe-" + PROBES.incrementAndGet();
+        caller.post("/v1/groups", "{'name':'" + own + "'}").expect(201);
+        String deleted = victims.issuer() + "-deleted-" + own;
+        victims.second().post("/v1/groups", "{'name':'" + deleted + "'}").expect(201);
+        victims.second().delete("/v1/groups/" + deleted).expect(204);
+        List<String> hidden = Stream.concat(Stream.of(name(victims.first()), deleted), victims.groups().stream())
+                .toList();
+        Pattern anyHidden = Pattern.compile("(" + String.join("|", hidden) + ")x?");
+
+        List<String> differences = new ArrayList<>();
+        for (String target : hidden.subList(0, 3)) {
+            List<Map<String, String>> answers = new ArrayList<>();
+            for (String suffix : List.of("", "x")) {
+                String direct =
+                        Stream.of(name(caller), hidden.get(0) + suffix).sorted().collect(Collectors.joining("~"));
+                // The later targets are groups, which only requests about the caller's own group name as a peer.
+                List<String> subjects = target.equals(hidden.get(0))
+                        ? Stream.concat(Stream.of(own, direct), hidden.stream().map(name -> name + suffix))
+                                .toList()
+                        : List.of(own);
+                Map<String, String> byRequest = new TreeMap<>();
+                sweep.matching(
+                                caller.token(),
+                                new OperationSweep.Aim(target + suffix, subjects, Map.of("issuer", issuer), "mark-"),
+                                call -> anyHidden.matcher(call).find()
+                                        && !NOT_COMPARED.matcher(call).find())
+                        .forEach((request, answer) -> byRequest.put(
+                                comparable(request.getDescriptorForType().getName() + " " + request, anyHidden),
+                                comparable(answer, anyHidden)));
+                answers.add(byRequest);
+            }
+            assertThat(answers.get(0).keySet())
+                    .isNotEmpty()
+                    .isEqualTo(answers.get(1).keySet());
+            answers.get(0).forEach((request, answer) -> {
+                if (!answer.equals(answers.get(1).get(request))) {
+                    differences.add(request + " -> " + answer + ", unused: "
+                            + answers.get(1).get(request));
+                }
+            });
+        }
+        return differences;
+    }
+
+    private static String comparable(String text, Pattern names) {
+        return names.matcher(text)
+                .replaceAll("$1")
+                .replaceAll("\\w*(at_ms|revision): \\S+", "")
+                .replaceAll("\\s+", " ");
     }
 
     private List<String> crossings(Application intruders, Application victims) {

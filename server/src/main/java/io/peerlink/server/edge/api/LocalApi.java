@@ -271,7 +271,9 @@ public final class LocalApi implements ClientApi, BackupApi {
         peer(
                 Operations.SEND_TYPING,
                 (caller, request, call) -> queries.runOnApplied(
-                        caller.peer(), view -> chat.sendTyping(caller, view, request), call.closed()::thenRun));
+                        caller.peer(),
+                        view -> chat.sendTyping(caller, view.seenBy(caller.peer(), isolated), request),
+                        call.closed()::thenRun));
         query(Operations.SEARCH_PEERS, chat::searchPeers);
         query(Operations.GET_PROFILE, chat::getProfile);
     }
@@ -487,7 +489,8 @@ public final class LocalApi implements ClientApi, BackupApi {
                 operation,
                 (login, request, call) -> login.guard(queries.run(
                         login.caller().peer(),
-                        view -> query.read(login.caller(), view, request),
+                        view -> query.read(
+                                login.caller(), view.seenBy(login.caller().peer(), isolated), request),
                         call.closed()::thenRun)));
     }
 
