@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonObject;
 import io.peerlink.cli.local.LocalRouter;
+import io.peerlink.client.admin.ClusterAdmin;
 import io.peerlink.integration.support.Distribution;
 import io.peerlink.integration.support.Tools;
 import io.peerlink.integration.support.web.WebClient;
@@ -12,6 +13,7 @@ import io.peerlink.integration.support.web.WebResponse;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Checks what {@link StoredGovernanceData} wrote.
@@ -24,7 +26,28 @@ record StoredGovernanceCheck(LocalRouter router, JsonObject kept, boolean restor
         assertUsers();
         assertManagedGroups();
         assertTimeline(directory);
+        assertLineage();
+        assertSide();
+    }
+
+    private void assertLineage() {
         peer("child").get("/v1/me").expect(200);
+
+        peer("service")
+                .delete("/v1/tokens/" + kept.get("id of the parent").getAsString() + "?compromised=true")
+                .expect(204);
+
+        peer("child").get("/v1/me").expect(401);
+    }
+
+    private void assertSide() {
+        new ClusterAdmin(List.of(router.clientAddress()), StoredDataFixture.TIMEOUT)
+                .grantBackEnd("support", Optional.empty());
+
+        peer("service").post("/v1/groups/lobby/join", "").expect(404, "UNKNOWN_NAME");
+        user("42").post("/v1/groups/lobby/join", "").expect(204);
+        assertThat(user("42").get("/v1/conversations/lobby/messages").column("messages", "text"))
+                .containsExactly("for customers only");
     }
 
     private void assertUsers() {

@@ -18,6 +18,7 @@ import io.peerlink.protocol.v1.RevokeInviteResponse;
 import io.peerlink.server.config.Issuer;
 import io.peerlink.server.config.ServerConfig.Registration;
 import io.peerlink.server.edge.auth.JwtIssuers;
+import io.peerlink.server.edge.auth.Subjects;
 import io.peerlink.server.edge.protocol.AccessChanges;
 import io.peerlink.server.edge.protocol.ErrorMapper;
 import io.peerlink.server.edge.protocol.Names;
@@ -90,6 +91,11 @@ final class AccessAdministration {
         }
         ByteString subject =
                 request.getSubject().isEmpty() ? ByteString.EMPTY : JwtIssuers.hashSubject(request.getSubject());
+        Subjects.requireIntact(
+                request.getSubject(),
+                () -> reads.read(view -> view.jwtOwner(peer))
+                        .filter(owner -> owner.subject().equals(subject))
+                        .isPresent());
         return changes.assign(peer, request.getIssuer(), subject)
                 .thenApply(done -> AssignPeerResponse.getDefaultInstance());
     }

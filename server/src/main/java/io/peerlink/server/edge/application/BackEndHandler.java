@@ -4,15 +4,18 @@ import io.peerlink.protocol.v1.EraseUserRequest;
 import io.peerlink.protocol.v1.ErrorCode;
 import io.peerlink.protocol.v1.GrantBackEndRequest;
 import io.peerlink.protocol.v1.GrantBackEndResponse;
+import io.peerlink.protocol.v1.Profile;
 import io.peerlink.protocol.v1.PutUserRequest;
 import io.peerlink.protocol.v1.SuspendPeerRequest;
 import io.peerlink.protocol.v1.UserResponse;
 import io.peerlink.server.config.Issuer;
 import io.peerlink.server.config.ServerConfig;
 import io.peerlink.server.edge.auth.JwtIssuers;
+import io.peerlink.server.edge.auth.Subjects;
 import io.peerlink.server.edge.protocol.ApplicationMapper;
 import io.peerlink.server.edge.protocol.CommandFuture;
 import io.peerlink.server.edge.protocol.Names;
+import io.peerlink.server.edge.protocol.ProfileMapper;
 import io.peerlink.server.edge.protocol.RouterException;
 import io.peerlink.server.edge.unary.WritePath;
 import io.peerlink.server.logging.RepeatLimiter;
@@ -52,18 +55,47 @@ public final class BackEndHandler {
     public CompletableFuture<UserResponse> putUser(IssuerCaller caller, PutUserRequest request) {
         caller.admit(writes, 0);
         Issuer issuer = caller.issuer(config, request.getIssuer());
-        String name = reads.read(view -> name(view, issuer, request.getSubject()));
+        String name = reads.read(view -> nameToPut(caller, view, issuer, request.getSubject()));
+        PutUserRequest complete = reads.read(view -> withKeptFields(view, name, request));
         return CommandFuture.repeatable(Outcome.UserPut.class, writes.mapper())
                 .submit(
                         writes.batcher(),
                         caller.name(),
-                        ApplicationMapper.putUser(caller.peer(), config.access(), issuer, name, request))
+                        ApplicationMapper.putUser(caller.peer(), config.access(), issuer, name, complete))
                 .thenApply(user -> {
                     if (request.hasSuspended()) {
                         log(request.getSuspended() ? "suspended" : "restored", name, caller);
                     }
                     return response(name, user);
                 });
+    }
+
+    private static String nameToPut(IssuerCaller caller, StateView view, Issuer issuer, String subject) {
+        String name = name(view, issuer, subject);
+        // Another peer must not learn from the error whether the user exists. The state machine refuses its request.
+        if (caller.peer().isEmpty() || view.webhooks().backEndOf(caller.name()).equals(issuer.name())) {
+            Subjects.requireIntact(subject, () -> JwtIssuers.owns(view, issuer.name(), name));
+        }
+        return name;
+    }
+
+    /** Fills in the stored values. The router needs the display name to compute the search terms, and older log formats need all three. */
+    private static PutUserRequest withKeptFields(StateView view, String name, PutUserRequest request) {
+        if (!request.hasProfile()) {
+            return request;
+        }
+        Profile stored = view.chat().profile(name).map(ProfileMapper::profile).orElse(Profile.getDefaultInstance());
+        Profile.Builder profile = request.getProfile().toBuilder();
+        if (request.getKeepDisplayName()) {
+            profile.setDisplayName(stored.getDisplayName());
+        }
+        if (request.getKeepDescription()) {
+            profile.setDescription(stored.getDescription());
+        }
+        if (request.getKeepTags()) {
+            profile.clearTags().addAllTags(stored.getTagsList());
+        }
+        return request.toBuilder().setProfile(profile).build();
     }
 
     public CompletableFuture<UserResponse> suspendAsOperator(SuspendPeerRequest request) {

@@ -47,9 +47,14 @@ public record Principal(
                 || (scope == Scope.INTERACT && Scope.SEND.isIn(scopes));
     }
 
+    /** Returns true if the application checks this user's texts. */
+    public boolean hasCheckedTexts() {
+        return (has(Scope.INTERACT) && !has(Scope.SEND)) || (scopes & Scope.CHECKED_TEXTS) != 0;
+    }
+
     /** Returns the text, or nothing if the application checks this user's texts. Reasons and labels would bypass that check. */
     public String unchecked(String text) {
-        return has(Scope.INTERACT) && !has(Scope.SEND) ? "" : text;
+        return hasCheckedTexts() ? "" : text;
     }
 
     public boolean hasExpired(long nowMs) {

@@ -17,6 +17,9 @@ public enum Scope {
     /** The bit set that permits everything. */
     public static final int ALL = 7;
 
+    /** Marks a token that descends from a credential whose texts the application checks. It permits nothing, and no list of scopes shows it. */
+    public static final int CHECKED_TEXTS = 32;
+
     private final int bit;
     private final TokenScope wire;
 

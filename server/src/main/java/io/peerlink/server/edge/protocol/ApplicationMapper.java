@@ -84,7 +84,10 @@ public final class ApplicationMapper {
                 .build();
     }
 
-    /** @param name the peer name for the request's subject */
+    /**
+     * @param name the peer name for the request's subject
+     * @param request its profile has the stored values in the fields that it keeps
+     */
     public static Command putUser(
             Optional<Principal> caller,
             ServerConfig.Access access,
@@ -110,7 +113,10 @@ public final class ApplicationMapper {
             if (!ProfileMapper.isValid(request.getProfile())) {
                 throw new RouterException(ErrorMapper.error(Rejection.BAD_PROFILE));
             }
-            user.setProfile(ProfileMapper.command(name, request.getProfile()));
+            user.setProfile(ProfileMapper.command(name, request.getProfile()).toBuilder()
+                    .setKeepDisplayName(request.getKeepDisplayName())
+                    .setKeepDescription(request.getKeepDescription())
+                    .setKeepTags(request.getKeepTags()));
         }
         if (request.hasSuspended()) {
             user.setSuspended(request.getSuspended());

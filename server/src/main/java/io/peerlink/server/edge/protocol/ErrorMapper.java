@@ -177,8 +177,7 @@ public final class ErrorMapper {
             case TOO_MANY_REACTIONS -> "the message has too many different reactions (limit 20)";
             case CONFINED -> "the users of your issuer can send direct messages only to its back end (direct-messages)";
             case BAD_RETENTION -> "the retention must be at least 1 s, and at most retention.max";
-            case BAD_ORDER_KEY ->
-                "the order key must be at most 128 bytes of visible text, without control characters, hidden characters or U+FFFD";
+            case BAD_ORDER_KEY -> "the order key must be at most 128 bytes of text without control characters";
             case INVITATION_NEEDED -> "without the scope manage, a token can join only by invitation";
             case ORDER_WITHOUT_QUEUE -> "only a job can have an order key, and no queue has this name";
             case BAD_TITLE -> "the title must have at most 100 characters, without control characters";

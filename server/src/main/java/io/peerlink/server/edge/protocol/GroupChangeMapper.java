@@ -56,7 +56,8 @@ final class GroupChangeMapper {
                         .setRole(role.get().getNumber())
                         .setHandOver(requested.getSetRole().getHandOver());
             }
-            case DELETE -> change.getDeleteBuilder();
+            case DELETE ->
+                change.getDeleteBuilder().setHistory(requested.getDelete().getHistory());
             case CHANGE_NOT_SET -> {
                 return CommandWriter.refusal(Rejection.BAD_REQUEST);
             }

@@ -78,9 +78,10 @@ public final class TokenMapper {
                     "the lifetime of a token must be between 1 second and 100 years",
                     "choose a lifetime in that range, or omit it");
         }
+        int checked = caller.hasCheckedTexts() ? Scope.CHECKED_TEXTS : 0;
         TokenGrant.Builder grant = TokenGrant.newBuilder()
                 .setHash(ApiTokens.hash(token))
-                .setScopes(request.getScopesCount() == 0 ? caller.scopes() : scopes(request))
+                .setScopes(checked | (request.getScopesCount() == 0 ? caller.scopes() : scopes(request)))
                 .setTtlMs(ttlMs)
                 .setLabel(request.getLabel());
         return Command.newBuilder()
@@ -88,7 +89,7 @@ public final class TokenMapper {
                         .setCaller(FrameMapper.caller(caller))
                         .setToken(grant)
                         .setTokensMax(tokensMax)
-                        .setImpliedScopes(grant.getScopes() & implied(caller)))
+                        .setImpliedScopes(checked | (grant.getScopes() & implied(caller))))
                 .build();
     }
 

@@ -42,13 +42,17 @@ public final class BackEndRoutes {
         // Any of these fields makes the profile present.
         exchange.fields()
                 .optionalText("display_name")
-                .ifPresent(name -> request.getProfileBuilder().setDisplayName(name));
+                .ifPresentOrElse(
+                        name -> request.getProfileBuilder().setDisplayName(name),
+                        () -> request.setKeepDisplayName(true));
         exchange.fields()
                 .optionalText("description")
-                .ifPresent(text -> request.getProfileBuilder().setDescription(text));
+                .ifPresentOrElse(
+                        text -> request.getProfileBuilder().setDescription(text),
+                        () -> request.setKeepDescription(true));
         exchange.fields()
                 .texts("tags")
-                .ifPresent(tags -> request.getProfileBuilder().addAllTags(tags));
+                .ifPresentOrElse(tags -> request.getProfileBuilder().addAllTags(tags), () -> request.setKeepTags(true));
         exchange.fields()
                 .optionalFlag("listed")
                 .ifPresent(listed -> request.getProfileBuilder().setListed(listed));

@@ -14,6 +14,7 @@ import io.peerlink.server.edge.web.http.Route;
 import io.peerlink.server.edge.web.routes.common.Json;
 import io.peerlink.server.edge.web.routes.message.MessageRoutes;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** The routes for profiles and the peer directory. */
@@ -69,12 +70,27 @@ public final class DirectoryRoutes {
                                 own.getPresenceHidden()))));
     }
 
+    /** Replaces the profile. A request that names only {@code listed} keeps the other fields. */
     private static CompletableFuture<Reply> publish(Exchange exchange) {
+        Optional<String> displayName = exchange.fields().optionalText("display_name");
+        Optional<String> description = exchange.fields().optionalText("description");
+        Optional<List<String>> tags = exchange.fields().texts("tags");
+        Optional<Boolean> listed = exchange.fields().optionalFlag("listed");
+        if (listed.isPresent() && displayName.isEmpty() && description.isEmpty() && tags.isEmpty()) {
+            boolean wanted = listed.get();
+            return profile(exchange, "")
+                    .thenCompose(
+                            own -> submit(exchange, own.getProfile().toBuilder().setListed(wanted)));
+        }
         Profile.Builder profile = Profile.newBuilder()
-                .setDisplayName(exchange.fields().optionalText("display_name").orElse(""))
-                .setDescription(exchange.fields().optionalText("description").orElse(""))
-                .addAllTags(exchange.fields().texts("tags").orElse(List.of()));
-        exchange.fields().optionalFlag("listed").ifPresent(profile::setListed);
+                .setDisplayName(displayName.orElse(""))
+                .setDescription(description.orElse(""))
+                .addAllTags(tags.orElse(List.of()));
+        listed.ifPresent(profile::setListed);
+        return submit(exchange, profile);
+    }
+
+    private static CompletableFuture<Reply> submit(Exchange exchange, Profile.Builder profile) {
         return MessageRoutes.submit(
                 exchange,
                 Request.newBuilder().setSetProfile(SetProfile.newBuilder().setProfile(profile)));

@@ -91,12 +91,9 @@ public final class MembershipRoutes {
     }
 
     private Stream<Route> administration(String... fieldsOfRole) {
-        Route delete = Route.of(
-                operation("DELETE", ""),
-                exchange ->
-                        change(exchange, ChangeGroup.newBuilder().setDelete(ChangeGroup.Delete.getDefaultInstance())));
+        Route delete = Route.of(operation("DELETE", ""), this::delete);
         return Stream.of(
-                kind.equals("queue") ? delete.after(MembershipRoutes::requireNoGroup) : delete,
+                kind.equals("queue") ? delete.after(MembershipRoutes::requireNoGroup) : delete.withQuery("history"),
                 Route.of(operation("GET", "/members"), this::members).withQuery("after", "limit"),
                 Route.of(operation("PUT", "/members/{peer}"), this::setRole).withFields(fieldsOfRole),
                 Route.of(operation("DELETE", "/members/{peer}"), exchange -> remove(exchange, false)),
@@ -113,6 +110,14 @@ public final class MembershipRoutes {
 
     public static GroupRole role(String text) {
         return GroupRole.valueOf(Parameters.parseChoice("role", text, ROLES).toUpperCase(Locale.ROOT));
+    }
+
+    private CompletableFuture<Reply> delete(Exchange exchange) {
+        return change(
+                exchange,
+                ChangeGroup.newBuilder()
+                        .setDelete(ChangeGroup.Delete.newBuilder()
+                                .setHistory(exchange.query().flag("history"))));
     }
 
     private CompletableFuture<Reply> setRole(Exchange exchange) {

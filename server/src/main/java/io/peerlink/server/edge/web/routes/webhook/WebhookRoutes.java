@@ -54,10 +54,7 @@ public final class WebhookRoutes {
                         "DELETE " + path,
                         exchange -> exchange.callIdempotent(Operations.REMOVE_WEBHOOK, () -> selection(exchange))
                                 .thenApply(done -> Reply.NO_CONTENT)),
-                Route.of(
-                        "POST " + path + "/rotate",
-                        exchange -> exchange.call(Operations.ROTATE_WEBHOOK_SECRET, selection(exchange))
-                                .thenApply(WebhookRoutes::secret)),
+                Route.of("POST " + path + "/rotate", this::rotate),
                 Route.of(
                         "POST " + path + "/test",
                         exchange -> exchange.call(Operations.TEST_WEBHOOK, selection(exchange))
@@ -68,10 +65,22 @@ public final class WebhookRoutes {
         return WebhookSelection.newBuilder().setIssuer(issuer.apply(exchange)).build();
     }
 
+    private static String idempotencyKey(Exchange exchange) {
+        return exchange.header("Idempotency-Key").orElse("");
+    }
+
+    private CompletableFuture<Reply> rotate(Exchange exchange) {
+        WebhookSelection request = selection(exchange).toBuilder()
+                .setIdempotencyKey(idempotencyKey(exchange))
+                .build();
+        return exchange.call(Operations.ROTATE_WEBHOOK_SECRET, request).thenApply(WebhookRoutes::secret);
+    }
+
     private CompletableFuture<Reply> set(Exchange exchange) {
         JsonFields fields = exchange.fields();
         SetWebhookRequest.Builder request = SetWebhookRequest.newBuilder()
                 .setIssuer(issuer.apply(exchange))
+                .setIdempotencyKey(idempotencyKey(exchange))
                 .setUrl(fields.text("url"))
                 .setAfterMs(fields.duration("after").map(SendRequest::ttlMs).orElse(0L));
         fields.optionalText("until")
