@@ -28,7 +28,7 @@ export class BackEnd {
   /**
    * Creates a user unless it exists, so that it can receive before its first login. Safe to repeat.
    * @param {string} subject the value of the name claim in the user's JWTs
-   * @param {UserProfile & {suspended?: boolean}} [profile] `suspended` suspends or restores the user; any other field replaces its profile
+   * @param {UserProfile & {suspended?: boolean}} [profile] `suspended` suspends or restores the user; the fields that are omitted keep their values
    * @returns {Promise<{name: string, created: boolean, suspended?: boolean}>} `name` is the user's peer name
    */
   async putUser(subject, { display_name, description, tags, listed, suspended, ...unknown } = {}) {
@@ -55,6 +55,17 @@ export class BackEnd {
   async putGroup(name, { retentionMs, ...others } = {}) {
     const json = { retention: retentionOf(retentionMs), ...others };
     return this.#http.request("PUT", `${this.#path}/groups/${checkedSegment("name", name)}`, { json });
+  }
+
+  /**
+   * Deletes a managed group. Its name stays taken.
+   * @param {string} name
+   * @param {{history?: boolean}} [options] `history` also cancels the pending messages and deletes the history, even of a deleted group
+   * @returns {Promise<void>}
+   */
+  async deleteGroup(name, { history, ...unknown } = {}) {
+    reportUnknown("deleteGroup", unknown);
+    await this.#http.request("DELETE", `/v1/groups/${checkedSegment("name", name)}`, { query: { history: history || undefined } });
   }
 
   /**

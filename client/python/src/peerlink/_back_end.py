@@ -21,7 +21,7 @@ class BackEndCalls:
     ) -> results.User:
         """Creates a user, as the issuer's back end, and returns its `name`.
 
-        `suspended` suspends or restores the user. It leaves the profile as it is, and None leaves the suspension as it is.
+        `suspended` suspends or restores the user. An argument that is None keeps its value, and so do the description and the tags.
         """
         return await self._transport.typed(
             results.User,
@@ -67,6 +67,13 @@ class BackEndCalls:
             fields={"members": members, **group_settings(None, history, announcements, title, retention)},
             repeatable=True,
         )
+
+    async def delete_group(self, name: str, *, history: bool = False) -> None:
+        """Deletes a group, as its owner or back end. Its name stays taken.
+
+        `history` also cancels the pending messages and deletes the history, even of a managed group that is already deleted.
+        """
+        await self._transport.request("DELETE", f"/groups/{segment(name)}", query={"history": "true" if history else None})
 
     async def managed_groups(
         self, issuer: str, *, after: str | None = None, limit: int | None = None

@@ -87,6 +87,14 @@ public final class ManagedGroup {
         return change("", ChangeGroup.newBuilder().setDelete(ChangeGroup.Delete.getDefaultInstance()));
     }
 
+    /** Like {@link #delete}, and also cancels the pending messages and deletes the history. A back end can call it for a managed group that is already deleted. */
+    public CompletableFuture<GroupChange> deleteWithHistory() {
+        return change(
+                "",
+                ChangeGroup.newBuilder()
+                        .setDelete(ChangeGroup.Delete.newBuilder().setHistory(true)));
+    }
+
     private CompletableFuture<GroupChange> change(String peer, ChangeGroup.Builder what) {
         return change.apply(
                 what.setGroup(name).setPeer(peer.toLowerCase(Locale.ROOT)).build());

@@ -61,7 +61,7 @@ public final class Webhook {
         return queries.call(Rpc.GET_WEBHOOK, selection).thenApply(ViewMapper::webhook);
     }
 
-    /** Returns a new signing secret, which cannot be retrieved again. For 24 hours, posts also carry a signature with the previous one. */
+    /** Returns a new signing secret, which cannot be retrieved again. For 24 hours, posts also carry a signature with the replaced one. Safe to repeat. */
     public CompletableFuture<String> rotateSecret() {
         return queries.call(Rpc.ROTATE_WEBHOOK_SECRET, selection).thenApply(WebhookSecret::getSecret);
     }

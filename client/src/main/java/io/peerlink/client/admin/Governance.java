@@ -155,6 +155,11 @@ public final class Governance {
         apply(change(group, "").setDelete(ChangeGroup.Delete.getDefaultInstance()));
     }
 
+    /** Like {@link #deleteGroup}, and also cancels the pending messages and deletes the history. The group may already be deleted. */
+    public void deleteGroupWithHistory(String group) {
+        apply(change(group, "").setDelete(ChangeGroup.Delete.newBuilder().setHistory(true)));
+    }
+
     private static ChangeGroup.Builder change(String group, String peer) {
         return ChangeGroup.newBuilder().setGroup(group).setPeer(peer);
     }

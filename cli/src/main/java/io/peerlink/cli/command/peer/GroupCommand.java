@@ -264,8 +264,19 @@ public final class GroupCommand implements Runnable {
     }
 
     @Command(header = "Delete a group. Sent messages are still delivered; the name stays reserved.")
-    int delete(@Parameters(paramLabel = "GROUP") String group) throws Exception {
-        return manage(EventType.DELETED, group, "", ManagedGroup::delete, any -> any.deleteGroup(group));
+    int delete(
+            @Parameters(paramLabel = "GROUP") String group,
+            @Option(names = "--history", description = "also cancel the pending messages and delete the history")
+                    boolean history)
+            throws Exception {
+        return history
+                ? manage(
+                        EventType.DELETED,
+                        group,
+                        "",
+                        ManagedGroup::deleteWithHistory,
+                        any -> any.deleteGroupWithHistory(group))
+                : manage(EventType.DELETED, group, "", ManagedGroup::delete, any -> any.deleteGroup(group));
     }
 
     private int manage(
