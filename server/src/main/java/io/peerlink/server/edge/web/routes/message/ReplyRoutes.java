@@ -125,8 +125,14 @@ public final class ReplyRoutes {
                         "GET the message's /reply to wait longer");
     }
 
-    /** Builds the error for a failed wait. The request was sent, so the cause's own status would wrongly claim that nothing happened. */
+    /**
+     * Builds the error for a failed wait. The request was sent, so a status that invites a repeat would be wrong. A suspended caller
+     * cannot repeat anything, and gets the cause.
+     */
     private static Problem interrupted(String id, Throwable failure) {
+        if (StateWait.isSuspension(failure)) {
+            return StateWait.suspended(id);
+        }
         return new Problem(
                         504,
                         ErrorCode.OUTCOME_UNKNOWN,
