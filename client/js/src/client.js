@@ -11,6 +11,7 @@ import { limitsOf, reportUnknownOptions, urlsOf, webSocketOf } from "./options.j
 import { Outbox } from "./outbox.js";
 import { Queue } from "./queue.js";
 import { ReadMarks } from "./read-marks.js";
+import { Replies } from "./replies.js";
 import { Requests } from "./requests.js";
 import { scheduleRequest } from "./schedules.js";
 import { Signals } from "./signals.js";
@@ -48,6 +49,7 @@ export class PeerLinkClient {
   #mayReceive;
   #cancellations = new Cancellations();
   #feed = new Feed();
+  #replies = new Replies({ isClosed: () => this.#failure !== undefined, report: (error) => this.#report(error) });
   /** @type {Set<import("./worker.js").Worker>} */
   #workers = new Set();
   /** @type {Subscription | undefined} */
@@ -181,13 +183,15 @@ export class PeerLinkClient {
   }
 
   /**
-   * Answers a message or a job with a direct message to its sender. By default the reply produces no receipts.
+   * Answers a message or a job with a direct message to its sender. By default the reply produces no receipts. While the message's
+   * handler runs, the call waits out temporary refusals.
    * @param {{id: string, sender: string}} message
    * @param {string | Uint8Array} content
    * @param {SendOptions} [options]
    */
-  reply({ id, sender }, content, options = {}) {
-    return this.send(sender, content, { receipts: false, ...options, inReplyTo: id });
+  reply(message, content, options = {}) {
+    const reply = { receipts: false, ...options, inReplyTo: message.id };
+    return this.#replies.send(message, (isWanted) => this.#send(message.sender, content, reply, undefined, isWanted));
   }
 
   /** @param {string} name */
@@ -200,7 +204,7 @@ export class PeerLinkClient {
       if (this.#mayReceive) this.#signals.watchCancelledJobs((id) => cancellations.record(id));
       return () => void this.#workers.delete(worker);
     };
-    return new Queue({ http: this.http, cancellations, reply: this.reply.bind(this), report: this.#report.bind(this), register }, name);
+    return new Queue({ http: this.http, cancellations, reply: this.reply.bind(this), replies: this.#replies, report: this.#report.bind(this), register }, name);
   }
 
   /**
@@ -373,9 +377,10 @@ export class PeerLinkClient {
    * @param {string | Uint8Array} content
    * @param {SendOptions} options
    * @param {object} [series]
+   * @param {() => boolean} [isWanted]
    */
-  async #send(to, content, options, series) {
-    const sent = /** @type {Sent} */ (await this.#submit({ ...sendRequest(to, content, options), series }));
+  async #send(to, content, options, series, isWanted) {
+    const sent = /** @type {Sent} */ (await this.#submit({ ...sendRequest(to, content, options), series, isWanted }));
     this.#feed.sent(sent.conversation);
     return sent;
   }
@@ -402,6 +407,7 @@ export class PeerLinkClient {
         submit: (request) => this.#submit({ request }),
         readMarks: this.#readMarks,
         reply: this.reply.bind(this),
+        replies: this.#replies,
         isReply: (message) => this.#requests.isReply(message),
         receiptArrived: (receipt) => this.#tracker.record(receipt),
         receiptDue: (receipt) => this.#onReceipt(receipt),

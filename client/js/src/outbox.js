@@ -12,6 +12,7 @@ const LARGE_FILES = "store the content elsewhere and send a reference; see docs/
  * @property {number} bytes
  * @property {number} bodyBytes
  * @property {object | undefined} series the requests of one series fail together, so that their owner can repeat them in order
+ * @property {(() => boolean) | undefined} isWanted while it holds, a written request waits for its outcome beyond the timeout
  * @property {(result: unknown) => void} resolve
  * @property {(error: PeerLinkError) => void} reject
  * @property {ReturnType<typeof setTimeout>} timer
@@ -21,6 +22,7 @@ const FRAME_REQUESTS_MAX = 500;
 const FRAME_BYTES_MAX = 256 << 10;
 /** A transfer that has restarted this often may never complete, so its progress no longer postpones timeouts. */
 const RESTARTS_MAX = 3;
+const WANTED_CHECK_MS = 100;
 
 /** Holds requests until their outcomes arrive. A request gets its sequence when it is first written, and keeps it. */
 export class Outbox {
@@ -57,10 +59,10 @@ export class Outbox {
   }
 
   /**
-   * @param {{request: Outgoing, bytes?: number, bodyBytes?: number, series?: object}} item
+   * @param {{request: Outgoing, bytes?: number, bodyBytes?: number, series?: object, isWanted?: () => boolean}} item
    * @returns {Promise<unknown>} a Sent for a send, or a Scheduled if it has a schedule
    */
-  submit({ request, bytes = 0, bodyBytes = 0, series }) {
+  submit({ request, bytes = 0, bodyBytes = 0, series, isWanted }) {
     const { maxOutboxRequests, maxOutboxBytes, requestTimeoutMs } = this.#limits;
     return new Promise((resolve, reject) => {
       if (bytes > maxOutboxBytes) throw new PeerLinkError("BODY_TOO_LARGE", "the message is larger than maxOutboxBytes", { hint: `raise that option, or ${LARGE_FILES}` });
@@ -68,7 +70,7 @@ export class Outbox {
         throw new PeerLinkError("OUTBOX_FULL", "too many requests await their outcome", { hint: "await earlier sends", retryable: true });
       }
       /** @type {Entry} */
-      const entry = { request, bytes, bodyBytes, series, resolve, reject, timer: setTimeout(() => this.#timeOut(entry), requestTimeoutMs) };
+      const entry = { request, bytes, bodyBytes, series, isWanted, resolve, reject, timer: setTimeout(() => this.#timeOut(entry), requestTimeoutMs) };
       this.#waiting.add(entry);
       this.#bytes += bytes;
       if (!this.#flushScheduled) queueMicrotask(() => this.#flush());
@@ -181,6 +183,8 @@ export class Outbox {
       entry.timer = setTimeout(() => this.#timeOut(entry), remainingMs);
     } else if (this.#waiting.has(entry)) {
       this.#withdraw([entry], unavailable("the request timed out before it was sent", this.#connection.lastError));
+    } else if (entry.isWanted?.()) {
+      entry.timer = setTimeout(() => this.#timeOut(entry), WANTED_CHECK_MS);
     } else {
       // It stays in the outbox, because later sequences cannot be applied without it.
       entry.reject(outcomeUnknown("no outcome arrived in time", this.#connection.lastError));

@@ -150,6 +150,7 @@ function unanswered(id, { state = "UNKNOWN", peer, reason, attempts } = {}, caus
   if (state === "FAILED") return new PeerLinkError("FAILED", `${peer} gave up on the request ${id}: ${reason}`, { hint: "fix the cause before you repeat the request", outcome });
   if (state === "CANCELLED") return new PeerLinkError("CANCELLED", `the request ${id} was cancelled`, { hint: "send a new request if you still need a reply", outcome });
   if (cause instanceof PeerLinkError) {
+    if (id && cause.code === "SUSPENDED") return new PeerLinkError(cause.code, cause.message, { hint: cause.hint, outcome, cause });
     return new PeerLinkError("OUTCOME_UNKNOWN", `the client ended before a reply arrived: ${cause.message}`, { hint: CHECK_STATUS, outcome, cause });
   }
   return new PeerLinkError("TIMEOUT", `no reply arrived in time; the state of the request is ${state}`, { hint: timeoutHint(state), outcome });

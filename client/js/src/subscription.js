@@ -27,6 +27,7 @@ import { reportUnknown } from "./unknown-options.js";
  * @property {(request: Outgoing) => Promise<unknown>} submit
  * @property {import("./read-marks.js").ReadMarks} readMarks
  * @property {Replier} reply
+ * @property {import("./replies.js").Replies} replies
  * @property {(message: Content) => Promise<boolean>} isReply whether the message answers a request of this client
  * @property {(receipt: Receipt) => void} receiptArrived called at once, even while the handler is busy
  * @property {(receipt: Receipt) => void} receiptDue called once for each receipt, in inbox order
@@ -272,9 +273,11 @@ export class Subscription {
       reject: (reason) => void (current.reason = reasonOf(reason)),
       reply: (body, options) => this.#host.reply(content, body, options),
     };
+    const hasEnded = () => Boolean(this.#queue.find(({ sequence }) => sequence === current.sequence)?.ended);
     let refusal;
     try {
-      refusal = refusalOf(await this.#handler?.(Object.assign(content, controls)));
+      const message = Object.assign(content, controls);
+      refusal = refusalOf(await this.#host.replies.during({ message, hasEnded }, () => this.#handler?.(message)));
     } catch (cause) {
       this.#readMarks.delete(content);
       if (current.attempts >= this.#options.maxAttempts) current.reason ??= reasonOf(cause);

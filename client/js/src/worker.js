@@ -38,6 +38,7 @@ import { reportUnknown } from "./unknown-options.js";
  * @property {import("./http.js").HttpApi} http
  * @property {import("./cancellations.js").Cancellations} cancellations
  * @property {Replier} reply
+ * @property {import("./replies.js").Replies} replies
  * @property {(error: PeerLinkError) => void} report
  * @property {(worker: Worker) => () => void} register returns a function that unregisters the worker
  */
@@ -186,6 +187,10 @@ export class Worker {
     /** @type {Result | undefined} */
     let result;
     const { signal } = stop;
+    const requireLease = async () => {
+      await verify();
+      signal.throwIfAborted();
+    };
     /** @type {JobControls} */
     const controls = {
       attempt: json.attempt,
@@ -198,8 +203,7 @@ export class Worker {
         result = { action: "release", reason: reasonOf(reason), delay };
       },
       reply: async (content, options) => {
-        await verify();
-        signal.throwIfAborted();
+        await requireLease();
         return this.#host.reply(job, content, options);
       },
     };
@@ -234,7 +238,7 @@ export class Worker {
         if (this.stopped || signal.aborted) return { action: "return" };
       }
       if (this.#timeLimitMs !== undefined) timer = setTimeout(timeOut, this.#timeLimitMs);
-      return this.#handle(job);
+      return this.#handle(job, requireLease);
     };
     const handled = start().then((failure) => finish(result ?? failure ?? { action: "confirm" }));
 
@@ -256,11 +260,14 @@ export class Worker {
   /**
    * Calls the handler unless the job is already cancelled, and returns the result that its exception implies.
    * @param {Job} job
+   * @param {() => Promise<void>} verify throws if the job is aborted
    */
-  async #handle(job) {
+  async #handle(job, verify) {
     if (job.signal.aborted) return { action: "return" };
+    /** @type {import("./replies.js").Handling} */
+    const handling = { message: job, verify, hasEnded: () => job.signal.aborted };
     try {
-      const refusal = refusalOf(await this.#handler(job));
+      const refusal = refusalOf(await this.#host.replies.during(handling, () => this.#handler(job)));
       if (!refusal) return undefined;
       this.#stopped.abort();
       this.#host.report(refusal);
@@ -268,7 +275,8 @@ export class Worker {
     } catch (cause) {
       if (isCancellation(cause, job.signal)) return { action: "release", reason: "the job was cancelled" };
       this.#host.report(new PeerLinkError("HANDLER_FAILED", `the handler failed on ${job.id}`, { hint: "the handler's error is in cause", retryable: true, cause }));
-      return { action: "release", reason: reasonOf(cause) };
+      // The routers end a returned job as EXPIRED. A failed last attempt would make it a dead letter.
+      return handling.expired ? { action: "return" } : { action: "release", reason: reasonOf(cause) };
     }
   }
 

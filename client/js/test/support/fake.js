@@ -122,7 +122,8 @@ class FakeSocket {
 
 /** Plays the HTTP side of a queue. `grant` answers the waiting request for a lease. */
 export function fakeQueue({ scopes = ["receive"], extension = {} } = {}) {
-  const queue = { settled: [] };
+  const job = { text: "", sender: "bob", sent_at: "2027-01-01T00:00:00Z", expires_at: "2027-01-02T00:00:00Z" };
+  const queue = { settled: [], job };
   queue.fetch = async ({ pathname, search }, { body, signal }) => {
     const action = pathname.split("/").at(-1);
     if (action === "me") return Response.json({ name: "alice", scopes });
@@ -131,7 +132,7 @@ export function fakeQueue({ scopes = ["receive"], extension = {} } = {}) {
     if (!search) return Response.json({ jobs: [] });
     return new Promise((resolve, reject) => {
       signal.addEventListener("abort", reject);
-      queue.grant = (...ids) => resolve(Response.json({ lease: "1", lease_ms: 30, jobs: ids.map((id) => ({ id, text: "" })) }));
+      queue.grant = (...ids) => resolve(Response.json({ lease: "1", lease_ms: 30, jobs: ids.map((id) => ({ id, ...job })) }));
     });
   };
   return queue;

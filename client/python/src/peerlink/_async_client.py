@@ -43,6 +43,7 @@ class AsyncClient(MessageCalls, ChatCalls, GroupCalls, AccountCalls, BackEndCall
         current = token if callable(token) else token.strip
         self._renews_token = callable(token)
         self._transport = Transport(Settings(bases, current, seconds(timeout), tls or True))
+        self._running = {}
         self._stop = StopSignal()
         self._loops = 0
         self._closed = False
@@ -132,7 +133,7 @@ class AsyncClient(MessageCalls, ChatCalls, GroupCalls, AccountCalls, BackEndCall
                 # Loops that start together all see the stop.
                 await asyncio.sleep(0)
             else:
-                await loop(Consumer(self._transport, StopSignal(self._stop), self._renews_token))
+                await loop(Consumer(self._transport, StopSignal(self._stop), self._renews_token, self._running))
         finally:
             self._loops -= 1
             if self._loops == 0 and self._stop.is_set():

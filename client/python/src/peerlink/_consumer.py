@@ -4,13 +4,13 @@ import asyncio
 import concurrent.futures
 import contextlib
 import logging
-from collections.abc import Awaitable
+from collections.abc import Awaitable, Iterator
 from dataclasses import dataclass
 from typing import Any, TypeVar
 
 from ._errors import PeerLinkError, reason
 from ._transport import Transport, backoff
-from ._types import Json
+from ._types import Json, Message
 
 LOG = logging.getLogger("peerlink")
 POLL_SECONDS = 25
@@ -55,6 +55,21 @@ class Consumer:
     transport: Transport
     stop: StopSignal
     renews_token: bool
+    # The client's running handler calls, by the identity of their message.
+    running: dict[int, "Handling"]
+
+    @contextlib.contextmanager
+    def handling(self, message: Message) -> Iterator["Handling"]:
+        """Marks a handler call as running."""
+        self.running[id(message)] = Handling(self)
+        try:
+            yield self.running[id(message)]
+        finally:
+            del self.running[id(message)]
+
+    def may_end(self, error: PeerLinkError) -> bool:
+        """Returns true if the same request may succeed later."""
+        return error.retryable or (self.renews_token and error.code == "BAD_TOKEN")
 
     def token(self) -> str:
         """Calls the token function, and treats its failure as an outage."""
@@ -75,9 +90,17 @@ class Consumer:
             try:
                 return await self.transport.request(method, path, repeatable=True, token=self.token, **options)
             except PeerLinkError as error:
-                if self.stop.is_set() or not (error.retryable or (self.renews_token and error.code == "BAD_TOKEN")):
+                if self.stop.is_set() or not self.may_end(error):
                     raise
                 LOG.warning("retrying after %s", error)
                 delay = max(backoff(failures, 5), error.retry_after or 0)
             await self.stop.interrupt(asyncio.sleep(delay))
             failures += 1
+
+
+@dataclass
+class Handling:
+    """One handler call. It is `spared` if a stop or the time to live ended its reply's wait, so its failure uses no attempt."""
+
+    consumer: Consumer
+    spared: bool = False

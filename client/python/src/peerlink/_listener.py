@@ -35,9 +35,13 @@ class Listener:
                 LOG.error("the event handler failed", exc_info=failure)
             return True
         attempt = self._failed[1] + 1 if self._failed[0] == item["id"] else 1
-        failure = await self.handler(Message._of({**item, "attempt": attempt}))
+        message = Message._of({**item, "attempt": attempt})
+        with self.consumer.handling(message) as handling:
+            failure = await self.handler(message)
         if failure is None:
             return True
+        if handling.spared and not isinstance(failure, Reject | Retry):
+            return False
         if not isinstance(failure, Reject | Retry):
             LOG.error("attempt %d of %s failed", attempt, item["id"], exc_info=failure)
         if isinstance(failure, Reject) or attempt == self.max_attempts:

@@ -1,17 +1,20 @@
 """The calls that send messages and follow them."""
 
+import asyncio
 import json
 import time
 import uuid
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
 from datetime import datetime
+from functools import partial
 from typing import Any, Literal
 
-from ._consumer import LOG, POLL_SECONDS
+from ._consumer import LOG, POLL_SECONDS, Handling
 from ._durations import Duration, duration, seconds
 from ._errors import NoReplyError, PeerLinkError
+from ._replies import send_reply
 from ._tracking import wait_for_state
-from ._transport import Transport, segment
+from ._transport import Transport, backoff, segment
 from ._types import Json, Message, Recipient, Scheduled, Sent, Status
 
 # Text, bytes, or a value that is sent as JSON.
@@ -38,16 +41,27 @@ def encode(body: Body) -> tuple[bytes, str]:
 
 class MessageCalls:
     _transport: Transport
+    _renews_token: bool
+    _running: dict[int, Handling]
 
     async def _submit(
-        self, to: str, body: Body, query: Json, headers: Headers | None, content_type: str | None, key: str | None
+        self,
+        to: str,
+        body: Body,
+        query: Json,
+        headers: Headers | None,
+        content_type: str | None,
+        key: str | None,
+        token: Callable[[], str] | None = None,
     ) -> Json:
         content, default_type = encode(body)
         sent_headers = {f"PeerLink-Header-{name}": value for name, value in (headers or {}).items()}
         sent_headers["Content-Type"] = content_type or default_type
         sent_headers["Idempotency-Key"] = str(uuid.uuid4()) if key is None else key
         path = f"/conversations/{segment(to)}/messages"
-        return await self._transport.request("POST", path, query=query, body=content, headers=sent_headers, repeatable=True)
+        return await self._transport.request(
+            "POST", path, query=query, body=content, headers=sent_headers, repeatable=True, token=token
+        )
 
     async def send(
         self,
@@ -114,6 +128,7 @@ class MessageCalls:
         id = (await self._submit(to, body, query, headers, content_type, idempotency_key))["id"]
         deadline = time.monotonic() + seconds(timeout)
         answer: Json = {"state": "SENT"}
+        expiries = 0
         while "reply" not in answer:
             wait = min(deadline - time.monotonic(), POLL_SECONDS)
             if wait <= 0 or answer["state"] == "FAILED" or answer.get("cancelled"):
@@ -122,8 +137,12 @@ class MessageCalls:
                 path = message_path(id) + "/reply"
                 answer = await self._transport.request("GET", path, query={"wait": duration(wait)}, wait=wait, timeout=1)
             except PeerLinkError as error:
-                if not error.retryable:
-                    raise _no_reply(id, answer) from error
+                if error.code == "BAD_TOKEN" and self._renews_token:
+                    # The expiry of a JWT ends the poll.
+                    await asyncio.sleep(min(backoff(expiries, 5), max(deadline - time.monotonic(), 0)))
+                    expiries += 1
+                elif not error.retryable:
+                    raise _no_reply(id, answer, error) from error
             except Exception as error:
                 # The token function failed, which must not hide that the request was sent.
                 raise _no_reply(id, answer) from error
@@ -134,8 +153,14 @@ class MessageCalls:
         return Message._of(answer["reply"])
 
     async def reply(self, message: Message, body: Body, *, headers: Headers | None = None) -> Sent:
-        """Answers a message or a job directly to its sender."""
-        return await self.send(message.sender, body, headers=headers, in_reply_to=message.id, receipts=False)
+        """Answers a message or a job directly to its sender. While its handler runs, the call waits out temporary refusals."""
+        handling = self._running.get(id(message))
+        if handling is None:
+            return await self.send(message.sender, body, headers=headers, in_reply_to=message.id, receipts=False)
+        query = {"in_reply_to": message.id, "receipts": "none"}
+        send = partial(self._submit, message.sender, body, query, headers, None, str(uuid.uuid4()), handling.consumer.token)
+        sent = await send_reply(send, message, handling)
+        return Sent(sent["id"], sent["recipients"])
 
     async def status(self, id: str, *, after: str | None = None) -> Status:
         """Returns a message's state for up to 1,000 recipients whose names follow `after`."""
@@ -179,13 +204,15 @@ class MessageCalls:
         await self._transport.request("DELETE", f"/conversations/{segment(to)}/scheduled/{segment(schedule)}", repeatable=True)
 
 
-def _no_reply(id: str, answer: Json) -> NoReplyError:
+def _no_reply(id: str, answer: Json, refusal: PeerLinkError | None = None) -> NoReplyError:
     state = "CANCELLED" if answer.get("cancelled") else answer["state"]
     error = (
         NoReplyError("REQUEST_FAILED", answer.get("reason", ""), "fix the cause before you repeat the request", problem=answer)
         if state == "FAILED"
         else NoReplyError("NO_REPLY", f"no reply arrived; the request is {state}", _no_reply_hint(state), problem=answer)
     )
+    if refusal and refusal.code == "SUSPENDED":
+        error = NoReplyError(refusal.code, refusal.message, refusal.hint, problem=refusal.problem)
     error.id, error.state = id, state
     return error
 

@@ -141,7 +141,9 @@ class Worker:
     async def _process(self, leased: _Leased) -> None:
         lease, job, extending = leased.lease, leased.job, leased.extending
         try:
-            match await self._attempt(lease, job, extending):
+            with self._consumer.handling(job) as handling:
+                result = await self._attempt(lease, job, extending)
+            match result:
                 case _Overdue():
                     pass
                 case None:
@@ -151,6 +153,8 @@ class Worker:
                 case Retry() as retry:
                     delay = duration(min(max(retry.after, 0), _DELAY_SECONDS_MAX))
                     await self._settle(lease, "release", {"reason": reason(retry), "delay": delay})
+                case _ if handling.spared:
+                    await self._settle(lease, "return", {})
                 case failure:
                     LOG.error("attempt %d of %s failed", job.attempt, job.id, exc_info=failure)
                     await self._settle(lease, "release", {"reason": reason(failure)})

@@ -29,7 +29,7 @@ public interface ErrorListener {
     /**
      * Called for all other errors, such as an exception from a receipt listener, a failure of the {@link CursorStore},
      * or an error frame from the router. If the routers have no room for the session for 2 s, it gets {@link ErrorCode#OVERLOADED} or
-     * {@link ErrorCode#TOO_MANY_SESSIONS} once, and the client keeps trying.
+     * {@link ErrorCode#TOO_MANY_SESSIONS} once, and the client keeps trying. It also gets the refusal with which a reply begins to wait.
      */
     void failed(PeerLinkException error);
 }

@@ -1,6 +1,7 @@
 package io.peerlink.client;
 
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
@@ -117,8 +118,17 @@ public interface IncomingMessage {
     /**
      * Sends a direct message to the sender that answers this one, and blocks like {@link PeerLinkClient#send}. The reply has this
      * message's time to live and no receipts. It is sealed if this message is, but routers can read which message it answers.
+     *
+     * <p>Until this message is acknowledged, the call waits out temporary refusals, such as RATE_LIMITED, INBOX_FULL or an outage. It
+     * passes the first one to {@link ErrorListener#failed}. The wait ends with this message or the client, and lasts at most this
+     * message's time to live.
      */
     default SendReceipt reply(byte[] body, String contentType) {
         throw new UnsupportedOperationException("this implementation cannot reply");
+    }
+
+    /** Like {@link #reply(byte[], String)}, but throws a temporary refusal if the next try would start later than {@code limit} from now. */
+    default SendReceipt reply(byte[] body, String contentType, Duration limit) {
+        return reply(body, contentType);
     }
 }

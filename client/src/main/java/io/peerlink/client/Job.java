@@ -55,8 +55,17 @@ public interface Job {
     /**
      * Sends a direct message to the sender that answers this job, and blocks like {@link PeerLinkClient#send}. The reply has the
      * job's time to live and no receipts. If the job is {@linkplain #aborted aborted}, it sends nothing and throws the reason.
+     *
+     * <p>While the handler runs, the call waits out temporary refusals, such as RATE_LIMITED, INBOX_FULL or an outage, and the job keeps
+     * its lease. It passes the first refusal to {@link ErrorListener#failed}. The wait ends when the job is aborted, and lasts at most
+     * the job's time to live. It counts towards {@link WorkOptions#timeLimit}.
      */
     SendReceipt reply(byte[] body, String contentType);
+
+    /** Like {@link #reply(byte[], String)}, but throws a temporary refusal if the next try would start later than {@code limit} from now. */
+    default SendReceipt reply(byte[] body, String contentType, Duration limit) {
+        return reply(body, contentType);
+    }
 
     /**
      * Makes the job a dead letter when the handler ends, whether it returns or throws.

@@ -74,7 +74,7 @@ public sealed class PeerLinkException extends RuntimeException permits NoReplyEx
 
     /**
      * Returns the time after which the routers accept one more send, for a RATE_LIMITED that an issuer's {@code sends-per-minute} caused.
-     * It is empty for other errors. The SDK does not repeat such a send.
+     * It is empty for other errors. The SDK repeats only a handler's reply.
      */
     public Optional<Duration> retryAfter() {
         return retryAfterMillis > 0 ? Optional.of(Duration.ofMillis(retryAfterMillis)) : Optional.empty();

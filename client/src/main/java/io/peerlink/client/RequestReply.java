@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 
 /** Builds and sends the requests and replies of one client, and opens the replies that it receives. Thread-safe. */
 final class RequestReply implements Replies {
@@ -18,13 +19,15 @@ final class RequestReply implements Replies {
     private final Session session;
     private final Opener opener;
     private final Executor callbacks;
+    private final Consumer<PeerLinkException> report;
     private final PendingReplies pending;
 
-    RequestReply(SessionClient client, Session session, Opener opener, Executor callbacks) {
+    RequestReply(SessionClient client, Session session, Opener opener, Callbacks callbacks) {
         this.client = client;
         this.session = session;
         this.opener = opener;
-        this.callbacks = callbacks;
+        this.callbacks = callbacks.answers();
+        this.report = callbacks::onError;
         this.pending = new PendingReplies(session, client.receipts()::reportsCancellations);
     }
 
@@ -85,16 +88,19 @@ final class RequestReply implements Replies {
     }
 
     @Override
-    public SendReceipt send(Messages request, int offset, byte[] body, String contentType) {
+    public SendReceipt send(
+            Messages request, int offset, byte[] body, String contentType, Duration limit, Handling handling) {
         OutgoingMessage reply = OutgoingMessage.bytes(request.getSender(), body, contentType)
                 .inReplyTo(new MessageId(request.getConversation(), request.getFirstSequence() + offset))
                 .withoutReceipts();
+        Duration lifetime = NO_LIMIT;
         if (request.getExpiresAtMs() != 0) {
-            reply = reply.withTtl(ttl(Duration.ofMillis(request.getExpiresAtMs() - request.getSentAtMs())));
+            lifetime = Duration.ofMillis(request.getExpiresAtMs() - request.getSentAtMs());
+            reply = reply.withTtl(ttl(lifetime));
         }
-        boolean sealed = request.getContentType().equals(Opener.SEALED);
-        return SessionClient.await(
-                client.submit(sealed ? reply.sealed() : reply, true, session.requestDeadline(), true));
+        OutgoingMessage complete = request.getContentType().equals(Opener.SEALED) ? reply.sealed() : reply;
+        return new ReplyAttempts(session, handling, limit, lifetime)
+                .send(deadline -> client.submit(complete, true, deadline, true), report);
     }
 
     /** Clamps a time to live to the range that the routers accept. */

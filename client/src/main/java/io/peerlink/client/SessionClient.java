@@ -5,6 +5,7 @@ import io.peerlink.client.encryption.Opener;
 import io.peerlink.client.identity.Identity;
 import io.peerlink.client.inbox.Inbox;
 import io.peerlink.client.inbox.ReceiptBook;
+import io.peerlink.client.inbox.Replies;
 import io.peerlink.client.inbox.TrackerPoller;
 import io.peerlink.client.outbox.Outbox;
 import io.peerlink.client.outbox.PendingRequest;
@@ -77,7 +78,7 @@ final class SessionClient implements PeerLinkClient {
         Callbacks callbacks = parts.callbacks();
         Opener opener = parts.sealed().map(SealedSends::opener).orElseGet(Opener::none);
         this.reads = new Reads(session.queries(), opener, parts.receipts());
-        this.requests = new RequestReply(this, session, opener, callbacks.answers());
+        this.requests = new RequestReply(this, session, opener, callbacks);
         this.chat = new Chat(
                 this,
                 session.queries(),
@@ -284,7 +285,8 @@ final class SessionClient implements PeerLinkClient {
      * Puts a message into the outbox.
      *
      * @param direct true to complete the future on the session thread
-     * @param reply true if routers must be able to read which message a sealed one answers
+     * @param reply true for {@link Replies#send}. Routers can then read which message a sealed one answers, and the deadline applies only
+     *     until the message is sent
      */
     CompletableFuture<SendReceipt> submit(OutgoingMessage message, boolean direct, long deadlineNanos, boolean reply) {
         return validate(message)
@@ -331,7 +333,7 @@ final class SessionClient implements PeerLinkClient {
                 send.setInReplyTo(message.metadata().inReplyTo());
             }
             PendingRequest.Sending sealed = sealed().sending(message, send, deadlineNanos, direct);
-            submit(sealed);
+            submit(sealed.awaitingLateOutcome(reply));
             sealed().seal(message, sealed);
             return sealed;
         }
@@ -339,7 +341,7 @@ final class SessionClient implements PeerLinkClient {
                 .setInReplyTo(message.metadata().inReplyTo());
         PendingRequest.Sending sending = new PendingRequest.Sending(
                 send.build(), UnsafeByteOperations.unsafeWrap(message.sharedBody()), deadlineNanos, direct);
-        submit(sending);
+        submit(sending.awaitingLateOutcome(reply));
         return sending;
     }
 
@@ -598,7 +600,7 @@ final class SessionClient implements PeerLinkClient {
     }
 
     /** Converts an asynchronous failure to an exception with the caller's stack trace. */
-    private static PeerLinkException rethrown(ExecutionException e) {
+    static PeerLinkException rethrown(ExecutionException e) {
         if (e.getCause() instanceof NoReplyException noReply) {
             noReply.fillInStackTrace();
             return noReply;
@@ -610,7 +612,7 @@ final class SessionClient implements PeerLinkClient {
         return new PeerLinkException(ErrorCode.INTERNAL, String.valueOf(e.getMessage()), "", false, e);
     }
 
-    private static PeerLinkException interrupted(InterruptedException e) {
+    static PeerLinkException interrupted(InterruptedException e) {
         Thread.currentThread().interrupt();
         return new PeerLinkException(ErrorCode.INTERRUPTED, "interrupted while waiting", "", true, e);
     }

@@ -15,6 +15,9 @@ public interface Worker extends AutoCloseable {
      * Stops taking jobs, and returns unstarted jobs to the queue without using up an attempt. It blocks until the running
      * handler calls have ended, and for up to 10 more seconds until their results are committed. Inside the handler it returns
      * immediately. Call it before {@link PeerLinkClient#close}. Idempotent.
+     *
+     * <p>A {@linkplain Job#reply(byte[], String) refused reply} waits until at most 10 seconds after a call from outside the handler. Its
+     * job is then aborted and returned in the same way.
      */
     @Override
     void close();

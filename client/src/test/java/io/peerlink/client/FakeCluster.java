@@ -16,7 +16,9 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 
 /** The committed state that the scripted routers share, in place of Raft replication. Guarded by itself. */
 final class FakeCluster {
@@ -31,6 +33,9 @@ final class FakeCluster {
     long cursor;
     /** The number of upcoming requests that get a spurious SEQUENCE_GAP. An incarnation's first request is exempt. */
     int gaps;
+
+    /** The errors that the next sends get. */
+    final Queue<Error> sendRefusals = new ConcurrentLinkedQueue<>();
 
     private long incarnations;
     private long messages;
@@ -72,6 +77,8 @@ final class FakeCluster {
             run.setDone(Done.newBuilder().setSubject(subject(request)).setAtMs(7));
         } else if (request.getSend().getTo().equals("nobody")) {
             run.setRefused(error(io.peerlink.protocol.v1.ErrorCode.UNKNOWN_NAME, "no such name"));
+        } else if (!sendRefusals.isEmpty()) {
+            run.setRefused(sendRefusals.remove());
         } else {
             accepted.add(request.getSend().getBodies(0).toStringUtf8());
             messages++;

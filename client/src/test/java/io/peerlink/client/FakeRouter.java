@@ -78,6 +78,7 @@ final class FakeRouter implements AutoCloseable {
     volatile String clusterId = FakeCluster.ID;
     volatile long term = 1;
     volatile long epoch = 1_766_000_000_000L;
+    volatile int supportedFormat;
     volatile int unsettledMax = 10_000;
     volatile int bodyBytesMax = 1 << 18;
     volatile List<String> addresses = List.of();

@@ -154,6 +154,7 @@ final class FakeStream implements StreamObserver<ClientFrame> {
                             .setHead(router.cluster.inbox.size())
                             .setSessionToken(token)
                             .setTerm(router.term)
+                            .setSupportedFormat(router.supportedFormat)
                             .setEpoch(router.epoch)
                             .setRouterId(router.id)
                             .setBodyBytesMax(router.bodyBytesMax)

@@ -500,6 +500,13 @@ public final class Inbox {
         return entry.hasEnded();
     }
 
+    /** Returns true if the message has not ended, and is either unconfirmed or in the handler that the calling thread runs. */
+    @SuppressWarnings("ReferenceEquality") // Threads and entries are compared by identity.
+    synchronized boolean isBeingHandled(InboxEntry entry) {
+        return !entry.hasEnded()
+                && (!entry.confirmed() || (delivering == Thread.currentThread() && toHandle.peek() == entry));
+    }
+
     private synchronized boolean isRejected(InboxEntry entry) {
         return entry.isRejected();
     }

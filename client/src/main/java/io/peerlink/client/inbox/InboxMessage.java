@@ -8,6 +8,7 @@ import io.peerlink.client.ReadMark;
 import io.peerlink.client.SendReceipt;
 import io.peerlink.client.encryption.Opened;
 import io.peerlink.protocol.v1.Messages;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
@@ -118,7 +119,13 @@ final class InboxMessage implements IncomingMessage {
 
     @Override
     public SendReceipt reply(byte[] body, String contentType) {
-        return inbox.replies().send(run, (int) (entry.messageSequence() - run.getFirstSequence()), body, contentType);
+        return reply(body, contentType, Replies.NO_LIMIT);
+    }
+
+    @Override
+    public SendReceipt reply(byte[] body, String contentType, Duration limit) {
+        int offset = (int) (entry.messageSequence() - run.getFirstSequence());
+        return inbox.replies().send(run, offset, body, contentType, limit, untilNanos -> inbox.isBeingHandled(entry));
     }
 
     @Override

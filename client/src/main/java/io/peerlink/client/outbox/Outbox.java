@@ -358,7 +358,9 @@ public final class Outbox {
         }
         List<PendingRequest> overdue = new ArrayList<>();
         while (timedOut < sent.size() && nowNanos - sent.get(timedOut).deadlineNanos() >= 0) {
-            overdue.add(sent.get(timedOut));
+            if (!sent.get(timedOut).awaitsLateOutcome()) {
+                overdue.add(sent.get(timedOut));
+            }
             timedOut++;
         }
         if (!overdue.isEmpty()) {

@@ -135,6 +135,11 @@ public abstract sealed class PendingRequest {
         return false;
     }
 
+    /** Returns true if the deadline applies only until the request is sent. */
+    boolean awaitsLateOutcome() {
+        return false;
+    }
+
     /** Returns true if the outcome at {@code index} in the run is valid for this kind of request. */
     public abstract boolean isAnsweredBy(OutcomeRun run, int index);
 
@@ -153,6 +158,7 @@ public abstract sealed class PendingRequest {
         private final boolean direct;
         private volatile @Nullable ByteString body;
         private volatile boolean withheld;
+        private volatile boolean awaitsLateOutcome;
 
         /**
          * @param send the request without its body
@@ -175,6 +181,17 @@ public abstract sealed class PendingRequest {
         /** Sets the body once, so that resends are identical. Thread-safe; the caller must wake the session afterwards. */
         public void provide(ByteString bytes) {
             body = bytes;
+        }
+
+        /** Sets whether the deadline applies only until the request is sent. Call it before the request enters the outbox. */
+        public Sending awaitingLateOutcome(boolean awaits) {
+            awaitsLateOutcome = awaits;
+            return this;
+        }
+
+        @Override
+        boolean awaitsLateOutcome() {
+            return awaitsLateOutcome;
         }
 
         @Override

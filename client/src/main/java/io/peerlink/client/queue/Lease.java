@@ -97,6 +97,11 @@ final class Lease {
         worker.await(() -> job.isAborted() || job.isFinished() || validUntilNanos - session.nanoTime() > 0);
     }
 
+    /** See {@link QueueWorker#mayWait}. */
+    boolean mayWait(LeasedJob job, long untilNanos) {
+        return worker.mayWait(job, untilNanos);
+    }
+
     boolean isLost() {
         return lost;
     }

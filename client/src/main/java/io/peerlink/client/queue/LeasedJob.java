@@ -1,5 +1,6 @@
 package io.peerlink.client.queue;
 
+import io.peerlink.client.ErrorCode;
 import io.peerlink.client.Job;
 import io.peerlink.client.MessageId;
 import io.peerlink.client.OutgoingMessage;
@@ -21,7 +22,7 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /** A job as its handler sees it, with the result that the handler chose. Thread-safe. */
-final class LeasedJob implements Job {
+final class LeasedJob implements Job, Replies.Handling {
     private static final Duration DELAY_MAX = Duration.ofHours(24);
 
     private final Lease lease;
@@ -34,6 +35,7 @@ final class LeasedJob implements Job {
     private JobResult.@Nullable Builder result;
     private volatile @Nullable PeerLinkException abortReason;
     private volatile boolean finished;
+    private volatile boolean expired;
 
     LeasedJob(Lease lease, LeasedJobs jobs, int offset, Replies replies) {
         this.lease = lease;
@@ -57,9 +59,11 @@ final class LeasedJob implements Job {
 
     /** Returns the result of the handler call, which threw {@code error} unless that is null. */
     synchronized Lease.Result finish(@Nullable Throwable error) {
+        // The routers end a returned job as EXPIRED. A failed last attempt would make it a dead letter.
+        JobAction failure = expired ? JobAction.JOB_RETURN : JobAction.JOB_RELEASE;
         JobResult.Builder chosen = result != null
                 ? result
-                : JobResult.newBuilder().setAction(error == null ? JobAction.JOB_CONFIRM : JobAction.JOB_RELEASE);
+                : JobResult.newBuilder().setAction(error == null ? JobAction.JOB_CONFIRM : failure);
         result = chosen;
         finished = true;
         if (error != null && chosen.getAction() == JobAction.JOB_RELEASE) {
@@ -196,13 +200,44 @@ final class LeasedJob implements Job {
 
     @Override
     public SendReceipt reply(byte[] body, String contentType) {
+        return reply(body, contentType, Replies.NO_LIMIT);
+    }
+
+    @Override
+    public SendReceipt reply(byte[] body, String contentType, Duration limit) {
+        try {
+            return replies.send(run, offset, body, contentType, limit, this);
+        } catch (PeerLinkException e) {
+            // An abort that ended the wait is the cause. An interrupt may have come while the reply was on its way.
+            if (e.retryable() && e.code() != ErrorCode.INTERRUPTED) {
+                requireNotAborted();
+            }
+            throw e;
+        }
+    }
+
+    @Override
+    public void beforeReply() {
         lease.awaitCertainty(this);
+        requireNotAborted();
+    }
+
+    private void requireNotAborted() {
         PeerLinkException reason = abortReason;
         if (reason != null) {
             throw new PeerLinkException(
                     reason.code(), "the reply was not sent: " + reason.getMessage(), reason.hint(), false, reason);
         }
-        return replies.send(run, offset, body, contentType);
+    }
+
+    @Override
+    public boolean mayWait(long untilNanos) {
+        return lease.mayWait(this, untilNanos);
+    }
+
+    @Override
+    public void expired() {
+        expired = true;
     }
 
     @Override

@@ -109,6 +109,9 @@ public final class QueueWorker implements Worker {
     private @Nullable PeerLinkException error;
     private Runnable unregister = () -> {};
     private @Nullable Runnable unwatch;
+    /** The time after which no reply may wait. It is set by the first close from outside a handler. */
+    private @Nullable Long repliesEndNanos;
+
     private boolean pausing;
     private boolean closing;
     private boolean abandonedHandlers;
@@ -164,6 +167,14 @@ public final class QueueWorker implements Worker {
                 throw new PeerLinkException(ErrorCode.INTERRUPTED, "interrupted while waiting", "", true, e);
             }
         }
+    }
+
+    /** Returns true if the job's refused reply may wait until this time. If a close forbids that, it returns the job to the queue. */
+    synchronized boolean mayWait(LeasedJob job, long untilNanos) {
+        if (repliesEndNanos != null && untilNanos - repliesEndNanos > 0 && !job.isFinished()) {
+            update(() -> abortAndGiveBack(job));
+        }
+        return !job.isAborted() && !job.isFinished();
     }
 
     private void advance() {
@@ -535,6 +546,9 @@ public final class QueueWorker implements Worker {
             if (running.containsKey(Thread.currentThread())) {
                 return;
             }
+            if (repliesEndNanos == null) {
+                repliesEndNanos = session.nanoTime() + CLOSE_TIMEOUT.toNanos();
+            }
         }
         try {
             if (!awaitFinished(limitNanos)) {
@@ -575,12 +589,15 @@ public final class QueueWorker implements Worker {
         abandonedHandlers = true;
         running.forEach((thread, run) -> {
             if (!run.job().isFinished()) {
-                run.job()
-                        .abort(new PeerLinkException(
-                                ErrorCode.CLIENT_CLOSED, "the worker was closed", "Start a new worker.", false));
-                giveBack(run.job());
+                abortAndGiveBack(run.job());
                 thread.interrupt();
             }
         });
+    }
+
+    private static void abortAndGiveBack(LeasedJob job) {
+        job.abort(
+                new PeerLinkException(ErrorCode.CLIENT_CLOSED, "the worker was closed", "Start a new worker.", false));
+        giveBack(job);
     }
 }

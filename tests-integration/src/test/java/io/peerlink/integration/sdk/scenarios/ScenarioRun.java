@@ -6,8 +6,11 @@ import static org.awaitility.Awaitility.await;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import io.peerlink.integration.support.TestCluster;
+import io.peerlink.integration.support.TestIssuer;
 import io.peerlink.integration.support.web.WebClient;
 import io.peerlink.integration.support.web.WebResponse;
+import java.time.Duration;
+import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -15,6 +18,7 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 
 /** Interprets one scenario for one SDK. {@code sdk-scenarios.txt} describes the syntax. */
 final class ScenarioRun {
@@ -25,13 +29,16 @@ final class ScenarioRun {
     private final Driver driver;
     private final String prefix;
     private final Map<String, WebClient> peers;
+    private final Supplier<WebClient> limitedUser;
     private CompletableFuture<String> background = new CompletableFuture<>();
 
-    ScenarioRun(String sdk, Driver driver, WebClient web) {
+    ScenarioRun(String sdk, Driver driver, WebClient web, TestIssuer issuer) {
         this.sdk = sdk;
         this.driver = driver;
         prefix = sdk + RUNS.incrementAndGet();
-        peers = Map.of("a", web.register(prefix + "a"), "b", web.register(prefix + "b"));
+        peers = new HashMap<>(Map.of("a", web.register(prefix + "a"), "b", web.register(prefix + "b")));
+        limitedUser =
+                () -> web.as(issuer.valid(prefix + "c", Duration.ofHours(1))).withNewToken("{}");
     }
 
     void step(String line) {
@@ -71,7 +78,13 @@ final class ScenarioRun {
 
     private CompletableFuture<String> start(String call) {
         String[] words = call.split(" ", -1);
+        if (words[0].equals("c")) {
+            peers.computeIfAbsent("c", name -> limitedUser.get());
+        }
         WebClient peer = Objects.requireNonNull(peers.get(words[0]), call);
+        if (words[1].equals("SPEND")) {
+            return CompletableFuture.completedFuture(spendAllowance(peer, words[2]));
+        }
         if (words[1].matches("[A-Z]+")) {
             return CompletableFuture.completedFuture(
                     http(peer, words[1], "/v1" + words[2], words.length > 3 ? words[3] : ""));
@@ -88,6 +101,14 @@ final class ScenarioRun {
             }
         }
         return driver.start(step);
+    }
+
+    private static String spendAllowance(WebClient peer, String to) {
+        WebResponse response;
+        do {
+            response = peer.send(to, "spent");
+        } while (response.status() == 201);
+        return response.expect(429, "RATE_LIMITED").text("code");
     }
 
     /** The argument is the field that a GET returns, or the body of another request. */

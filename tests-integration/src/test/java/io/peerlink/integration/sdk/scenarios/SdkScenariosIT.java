@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.peerlink.cli.local.LocalRouter;
 import io.peerlink.integration.support.Distribution;
 import io.peerlink.integration.support.TestCluster;
+import io.peerlink.integration.support.TestIssuer;
 import io.peerlink.integration.support.Tools;
 import io.peerlink.integration.support.web.WebClient;
 import java.io.IOException;
@@ -32,9 +33,14 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("parallel")
 @Tag("extended")
 final class SdkScenariosIT {
+    private static final TestIssuer ISSUER = new TestIssuer("shop");
+
     @RegisterExtension
-    static final TestCluster CLUSTER =
-            TestCluster.ofOne().withWeb().with("tick = 200ms").with("limits.schedules-per-peer = 1");
+    static final TestCluster CLUSTER = TestCluster.ofOne()
+            .withWeb()
+            .with("tick = 200ms")
+            .with("limits.schedules-per-peer = 1")
+            .with(ISSUER.config("sends-per-minute = 30"));
 
     private static final int CONCURRENT_RUNS = 32;
 
@@ -71,7 +77,7 @@ final class SdkScenariosIT {
         for (List<String> scenario : scenarios) {
             drivers.forEach((sdk, driver) -> runs.put(
                     scenario.get(0) + " (" + sdk + ")",
-                    threads.submit(() -> run(new ScenarioRun(sdk, driver, web), scenario, faults))));
+                    threads.submit(() -> run(new ScenarioRun(sdk, driver, web, ISSUER), scenario, faults))));
         }
         assertThat(runs).isNotEmpty().hasSize(scenarios.size() * drivers.size());
         List<String> failures = new ArrayList<>();
