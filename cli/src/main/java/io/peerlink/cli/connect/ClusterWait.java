@@ -74,6 +74,12 @@ public final class ClusterWait {
         return Optional.empty();
     }
 
+    /** Tells the user why the command makes no progress. */
+    public static void noteRefusal(PeerLinkException refusal) {
+        System.err.println("note: waiting after " + refusal.code() + " "
+                + TerminalText.neutralise(String.valueOf(refusal.getMessage())));
+    }
+
     /** Waits for a response. Like the client's own timeouts, the limit does not count transfers over a slow link. */
     public static <T> T forResponse(PeerLinkClient client, CompletableFuture<T> response, Duration limit)
             throws InterruptedException, ExecutionException, TimeoutException {

@@ -1,5 +1,6 @@
 package io.peerlink.cli.error;
 
+import io.peerlink.client.ErrorCategory;
 import io.peerlink.client.PeerLinkException;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
@@ -28,6 +29,12 @@ public record Failure(ExitCode exitCode, String code, String message, String hin
             return new Failure(ExitCode.USAGE, "USAGE", message(usage), "");
         }
         return new Failure(ExitCode.FAILED, "FAILED", cause.toString(), "run with --debug for details");
+    }
+
+    /** Returns true if the request had no effect, and a limit or an outage that can end is the reason. */
+    public static boolean isTemporary(PeerLinkException error) {
+        return error.retryable()
+                && (error.category() == ErrorCategory.LIMITED || error.category() == ErrorCategory.UNAVAILABLE);
     }
 
     private static String message(Throwable thrown) {

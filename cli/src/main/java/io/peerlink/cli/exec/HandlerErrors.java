@@ -1,5 +1,7 @@
 package io.peerlink.cli.exec;
 
+import io.peerlink.cli.connect.ClusterWait;
+import io.peerlink.cli.error.Failure;
 import io.peerlink.cli.output.TerminalText;
 import io.peerlink.client.ErrorListener;
 import io.peerlink.client.IncomingMessage;
@@ -21,6 +23,10 @@ public final class HandlerErrors implements ErrorListener {
 
     @Override
     public void failed(PeerLinkException error) {
+        if (Failure.isTemporary(error)) {
+            ClusterWait.noteRefusal(error);
+            return;
+        }
         LoggerFactory.getLogger(HandlerErrors.class)
                 .warn("{} {}", error.code(), TerminalText.neutralise(String.valueOf(error.getMessage())));
     }

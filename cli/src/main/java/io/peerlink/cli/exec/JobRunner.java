@@ -4,6 +4,7 @@ import io.peerlink.cli.error.CliException;
 import io.peerlink.cli.error.Failure;
 import io.peerlink.cli.output.OutputEvent;
 import io.peerlink.cli.output.Printer;
+import io.peerlink.client.ErrorCode;
 import io.peerlink.client.Job;
 import io.peerlink.client.WorkOptions;
 import io.peerlink.client.WorkQueue;
@@ -105,7 +106,8 @@ public final class JobRunner implements AutoCloseable {
         job.aborted().thenRun(() -> stopped.complete(null));
         Optional<Program.Outcome> ran;
         try {
-            ran = program.run(ProgramInput.of(job), job::reply, CompletableFuture.anyOf(stopped, stop.second()));
+            ran = program.run(
+                    ProgramInput.of(job), job::reply, CompletableFuture.anyOf(stopped, stop.second()), stop.second());
         } catch (CliException e) {
             ended.completeExceptionally(e);
             // The program did not start, so the job keeps its attempt.
@@ -114,7 +116,8 @@ public final class JobRunner implements AutoCloseable {
             // Detaches this run from the signal's future, which lives as long as the process.
             stopped.complete(null);
         }
-        if (ran.isEmpty() && !job.isAborted()) {
+        // A closing worker aborts and returns a job whose reply still waits.
+        if (ran.isEmpty() && (!job.isAborted() || job.aborted().join().code() == ErrorCode.CLIENT_CLOSED)) {
             report(job, () -> System.err.println("note: returned " + job.id() + " to the queue"));
             job.returnToQueue();
             return;

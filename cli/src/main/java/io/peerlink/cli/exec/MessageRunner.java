@@ -5,18 +5,29 @@ import io.peerlink.cli.output.OutputEvent;
 import io.peerlink.cli.output.Printer;
 import io.peerlink.client.IncomingMessage;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 
 /** Runs a program for the messages of an inbox, and acknowledges or rejects them. Needs manual acknowledgement. */
 public final class MessageRunner {
+    /** How long a refused reply may wait after a signal. A closing worker allows the same time. */
+    private static final long REPLY_GRACE_SECONDS = 10;
+
     private final Program program;
     private final Printer printer;
     private final int maxAttempts;
     private final StopSignal signal;
+    private final CompletableFuture<?> stopReply;
     private volatile boolean stopped;
 
     /** A {@code maxAttempts} of 0 means no limit. */
     public MessageRunner(Program program, Printer printer, int maxAttempts, StopSignal signal) {
         this.signal = signal;
+        this.stopReply = CompletableFuture.anyOf(
+                signal.second(),
+                signal.first()
+                        .thenRunAsync(
+                                () -> {}, CompletableFuture.delayedExecutor(REPLY_GRACE_SECONDS, TimeUnit.SECONDS)));
         this.program = program;
         this.printer = printer;
         this.maxAttempts = maxAttempts;
@@ -35,7 +46,11 @@ public final class MessageRunner {
         }
         Program.Outcome outcome = run(message).orElse(null);
         if (outcome == null) {
-            return false;
+            if (stopped || signal.first().isDone()) {
+                return false;
+            }
+            // The message or the session has ended. The client skips an ended message when it would retry it.
+            throw new AttemptFailedException("the reply was not sent");
         }
         OutputEvent.Handled.Result result = outcome.result();
         // Ctrl-C also interrupts the program, which is no reason to give up on the message.
@@ -67,7 +82,8 @@ public final class MessageRunner {
                         message.reply(body, contentType);
                     }
                 },
-                signal.second());
+                signal.second(),
+                stopReply);
     }
 
     /** Waits for the running program, and starts no other. */

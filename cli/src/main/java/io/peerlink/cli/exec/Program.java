@@ -2,7 +2,9 @@ package io.peerlink.cli.exec;
 
 import io.peerlink.cli.error.CliException;
 import io.peerlink.cli.error.ExitCode;
+import io.peerlink.cli.error.Failure;
 import io.peerlink.cli.output.OutputEvent;
+import io.peerlink.client.ErrorCode;
 import io.peerlink.client.OutgoingMessage;
 import io.peerlink.client.PeerLinkException;
 import java.io.File;
@@ -17,9 +19,11 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
@@ -42,6 +46,14 @@ public final class Program {
     /** How long to wait for the end of the output after the exit. A background child of the program can keep the pipe open. */
     private static final long OUTPUT_GRACE_SECONDS = 2;
 
+    /** The errors with which a reply stops waiting, apart from the temporary refusals. */
+    private static final Set<ErrorCode> WAIT_ENDED = Set.of(
+            ErrorCode.OUTCOME_UNKNOWN,
+            ErrorCode.SUSPENDED,
+            ErrorCode.BAD_TOKEN,
+            ErrorCode.WRONG_KEY,
+            ErrorCode.CLIENT_CLOSED);
+
     private static final ExecutorService PIPES = Executors.newCachedThreadPool(task -> {
         Thread thread = new Thread(task, "program-pipe");
         thread.setDaemon(true);
@@ -61,6 +73,8 @@ public final class Program {
      * @param reason empty if the result is CONFIRMED
      */
     public record Outcome(OutputEvent.Handled.Result result, String reason) {
+        static final Outcome CONFIRMED = new Outcome(OutputEvent.Handled.Result.CONFIRMED, "");
+
         static Outcome failed(String reason) {
             return new Outcome(OutputEvent.Handled.Result.ATTEMPT_FAILED, reason);
         }
@@ -102,13 +116,19 @@ public final class Program {
     }
 
     /**
-     * Runs the program to its end or its time limit. Returns empty if it was stopped.
+     * Runs the program to its end or its time limit. Returns empty if it was stopped, or if its reply gave up waiting. Neither uses up
+     * an attempt.
      *
      * @param reply sends a body with a content type; called after a successful run if the output is the reply
      * @param stop stops the program and its children when it completes
+     * @param stopReply ends the wait for the reply's outcome when it completes
      * @throws CliException if the program cannot be started
      */
-    public Optional<Outcome> run(ProgramInput input, BiConsumer<byte[], String> reply, CompletableFuture<?> stop)
+    public Optional<Outcome> run(
+            ProgramInput input,
+            BiConsumer<byte[], String> reply,
+            CompletableFuture<?> stop,
+            CompletableFuture<?> stopReply)
             throws InterruptedException {
         Process process = start(input);
         OutputTail errors = new OutputTail(REASON_BYTES_MAX);
@@ -137,10 +157,40 @@ public final class Program {
         }
         copied.completeOnTimeout(null, OUTPUT_GRACE_SECONDS, TimeUnit.SECONDS).join();
         // A second Ctrl-C reaches the program as well.
-        return status != 0 && stop.isDone() ? Optional.empty() : Optional.of(outcome(status, errors, captured, reply));
+        if (status != 0 && stop.isDone()) {
+            return Optional.empty();
+        }
+        Outcome outcome = outcome(status, errors, captured);
+        return output == Output.REPLY && outcome.result() == OutputEvent.Handled.Result.CONFIRMED
+                ? sendReply(captured.bytes(), reply, stopReply)
+                : Optional.of(outcome);
     }
 
-    private Outcome outcome(int status, OutputTail errors, OutputTail captured, BiConsumer<byte[], String> reply) {
+    /** Sends on another thread, because the reply waits out temporary refusals. */
+    private static Optional<Outcome> sendReply(
+            byte[] body, BiConsumer<byte[], String> reply, CompletableFuture<?> stop) {
+        CompletableFuture<Optional<Outcome>> sent = new CompletableFuture<>();
+        Future<?> sending = PIPES.submit(() -> {
+            try {
+                reply.accept(body, contentType(body));
+                sent.complete(Optional.of(Outcome.CONFIRMED));
+            } catch (PeerLinkException e) {
+                sent.complete(
+                        Failure.isTemporary(e) || WAIT_ENDED.contains(e.code())
+                                ? Optional.empty()
+                                : Optional.of(
+                                        Outcome.failed("cannot send the reply: " + e.code() + " " + e.getMessage())));
+            } catch (Throwable e) {
+                sent.completeExceptionally(e);
+            }
+        });
+        CompletableFuture.anyOf(sent, stop).join();
+        Optional<Outcome> outcome = sent.getNow(Optional.empty());
+        sending.cancel(true);
+        return outcome;
+    }
+
+    private static Outcome outcome(int status, OutputTail errors, OutputTail captured) {
         if (status != 0) {
             String tail = new String(errors.bytes(), StandardCharsets.UTF_8)
                     .replace("\uFFFD", "?")
@@ -154,15 +204,7 @@ public final class Program {
         if (captured.isTruncated()) {
             return Outcome.failed("the reply is larger than " + REPLY_BYTES_MAX + " bytes");
         }
-        if (output == Output.REPLY) {
-            try {
-                byte[] body = captured.bytes();
-                reply.accept(body, contentType(body));
-            } catch (PeerLinkException e) {
-                return Outcome.failed("cannot send the reply: " + e.code() + " " + e.getMessage());
-            }
-        }
-        return new Outcome(OutputEvent.Handled.Result.CONFIRMED, "");
+        return Outcome.CONFIRMED;
     }
 
     private Process start(ProgramInput input) {

@@ -1,10 +1,13 @@
 package io.peerlink.cli.mcp;
 
 import io.peerlink.client.MessageId;
+import io.peerlink.client.OutgoingMessage;
 import io.peerlink.client.PeerLinkClient;
 import io.peerlink.client.QueueInfo;
 import io.peerlink.client.QueueOptions;
 import io.peerlink.client.WorkQueue;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
@@ -91,7 +94,12 @@ record JobTools(PeerLinkClient client, HeldJobs jobs, MessageViews views, SendLi
         Fields result = new Fields().put("id", id).put("outcome", outcome);
         if (outcome.equals("done") && !text.isEmpty()) {
             sends.acquire();
-            result.put("reply_id", held.job().reply(text).id());
+            // A wait could outlast the call. After a refusal, the agent still holds the job and can repeat the call.
+            result.put(
+                    "reply_id",
+                    held.job()
+                            .reply(text.getBytes(StandardCharsets.UTF_8), OutgoingMessage.TEXT, Duration.ZERO)
+                            .id());
         }
         String reason = text.isEmpty() ? "the agent gave no reason" : text;
         HeldJob.Outcome chosen = switch (outcome) {

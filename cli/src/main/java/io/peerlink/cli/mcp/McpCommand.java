@@ -6,6 +6,7 @@ import io.peerlink.cli.error.ExitCode;
 import io.peerlink.cli.exec.StopSignal;
 import io.peerlink.cli.options.CommonOptions;
 import io.peerlink.client.ClientBuilder;
+import io.peerlink.client.ConnectionEvent;
 import io.peerlink.client.Job;
 import io.peerlink.client.PeerLinkClient;
 import java.io.FileDescriptor;
@@ -66,9 +67,9 @@ public final class McpCommand implements Callable<Integer> {
         // Stray output from a library must not corrupt the protocol.
         System.setOut(System.err);
         StopSignal stop = StopSignal.install("stopping: returning unfinished jobs", "already stopping");
-        try (PeerLinkClient client = client(CommonOptions.of(command))) {
-            // A rejected identity ends the command. An outage does not, because few MCP clients restart a server.
-            CompletableFuture<Void> ended = new CompletableFuture<>();
+        // A rejected identity ends the command. An outage does not, because few MCP clients restart a server.
+        CompletableFuture<Void> ended = new CompletableFuture<>();
+        try (PeerLinkClient client = client(CommonOptions.of(command), ended)) {
             CompletableFuture<Void> attached =
                     CompletableFuture.runAsync(() -> ClusterWait.untilAttached(client, ended), THREADS);
             attached.copy()
@@ -120,7 +121,7 @@ public final class McpCommand implements Callable<Integer> {
         }
     }
 
-    private static PeerLinkClient client(CommonOptions options) {
+    private static PeerLinkClient client(CommonOptions options, CompletableFuture<Void> ended) {
         ClientBuilder peer = options.peers()
                 .assumeName()
                 .tokenHolder()
@@ -128,6 +129,12 @@ public final class McpCommand implements Callable<Integer> {
                         options.peers().newPeer(options.peers().requireId()), false));
         return peer.requestTimeout(capped(options.timeout()))
                 .credit(Mailbox.CAPACITY)
+                .connectionListener(event -> {
+                    // This client would fail every later call, even after a suspension has ended.
+                    if (event instanceof ConnectionEvent.Refused refused) {
+                        ended.completeExceptionally(refused.error());
+                    }
+                })
                 .agent("peerlink-mcp")
                 .build();
     }

@@ -8,6 +8,7 @@ import io.peerlink.client.OutgoingMessage;
 import io.peerlink.client.PeerLinkClient;
 import io.peerlink.client.Schedule;
 import io.peerlink.client.SendReceipt;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -128,7 +129,10 @@ record SendTools(PeerLinkClient client, Mailbox mailbox, MessageLookup lookup, M
         MessageId id = call.id("id");
         Optional<IncomingMessage> received = mailbox.find(id);
         sends.acquire();
-        SendReceipt receipt = received.isPresent() ? received.get().reply(call.text("text")) : replyToStored(call, id);
+        SendReceipt receipt = received.isPresent()
+                ? received.get()
+                        .reply(call.text("text").getBytes(StandardCharsets.UTF_8), OutgoingMessage.TEXT, Duration.ZERO)
+                : replyToStored(call, id);
         Fields result = sent(receipt);
         if (mailbox.awaitsConfirmation(id)) {
             mailbox.confirm(List.of(id), false);

@@ -19,7 +19,12 @@ final class ToolException extends RuntimeException {
             return known;
         }
         if (thrown instanceof PeerLinkException error) {
-            return new ToolException(error.code().name(), String.valueOf(error.getMessage()), hint(error));
+            ToolException failure =
+                    new ToolException(error.code().name(), String.valueOf(error.getMessage()), hint(error));
+            error.retryAfter()
+                    .ifPresent(wait -> failure.fields.put(
+                            "retry_after_seconds", wait.plusMillis(999).toSeconds()));
+            return failure;
         }
         if (thrown instanceof IllegalArgumentException) {
             return badArgument(String.valueOf(thrown.getMessage()));

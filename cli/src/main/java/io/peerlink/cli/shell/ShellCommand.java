@@ -68,6 +68,7 @@ public final class ShellCommand implements Callable<Integer> {
                 PipedLines lines = new PipedLines(input)) {
             ShellCommands commands = new ShellCommands(session, printer, ownName);
             CommandLine line = commands.commandLine();
+            session.runScript();
             session.attachIfRegistered(ownName);
             for (int number = 1; !commands.isQuit(); number++) {
                 CompletableFuture<Optional<UserText>> next = lines.next();

@@ -29,6 +29,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -51,6 +52,7 @@ final class ShellSession implements AutoCloseable {
     private final Duration timeout;
     private final Printer printer;
     private final ConnectionListener connections;
+    private final ScriptRetries retries;
     private final SentLog log = new SentLog();
     private final Set<String> names = ConcurrentHashMap.newKeySet();
     private final ConcurrentHashMap<Long, CompletableFuture<Void>> outstanding = new ConcurrentHashMap<>();
@@ -78,6 +80,12 @@ final class ShellSession implements AutoCloseable {
         this.timeout = timeout;
         this.printer = printer;
         this.connections = connections;
+        this.retries = new ScriptRetries(timeout, ended);
+    }
+
+    /** Makes commands wait out temporary refusals, because nobody is there to type them again. */
+    void runScript() {
+        retries.enable();
     }
 
     /**
@@ -269,7 +277,8 @@ final class ShellSession implements AutoCloseable {
     /** Sends a request, and blocks until its reply is printed. */
     void request(String to, String text) {
         awaitOutcomes();
-        printer.print(OutputEvent.Received.of(client().request(compose(to, text), timeout)));
+        PeerLinkClient attached = client();
+        printer.print(OutputEvent.Received.of(retries.repeat(() -> attached.request(compose(to, text), timeout))));
     }
 
     void createQueue(String name, QueueOptions options) {
@@ -369,8 +378,13 @@ final class ShellSession implements AutoCloseable {
     /** Runs a query after all earlier requests have completed, so that the result reflects them. */
     <T> T query(Function<PeerLinkClient, CompletableFuture<T>> query) {
         awaitOutcomes();
+        PeerLinkClient attached = client();
+        return retries.repeat(() -> response(attached, query.apply(attached)));
+    }
+
+    private <T> T response(PeerLinkClient attached, CompletableFuture<T> call) {
         try {
-            return ClusterWait.forResponse(client(), query.apply(client()), timeout);
+            return ClusterWait.forResponse(attached, call, timeout);
         } catch (ExecutionException e) {
             throw e.getCause() instanceof RuntimeException cause ? cause : new IllegalStateException(e.getCause());
         } catch (TimeoutException e) {
@@ -391,26 +405,61 @@ final class ShellSession implements AutoCloseable {
     }
 
     /**
-     * Submits a request and prints its outcome. It is synchronized with {@link #onReceipt}, so that a receipt cannot arrive between the
-     * submission and its entry in {@code outstanding}.
+     * Submits a request and prints its outcome. A script waits for the outcome, so that no later request overtakes a refused one.
      *
      * @param to the recipient of a message; empty for other requests
      */
-    private synchronized <T> void submitAndPrint(
+    private <T> void submitAndPrint(
             String to, Supplier<? extends CompletableFuture<? extends T>> request, Function<T, OutputEvent> toEvent) {
         int inputLine = line;
-        // The future includes the printing, so awaitOutcomes returns only after the lines are printed.
+        if (!retries.isActive()) {
+            submit(request, toEvent, failure -> fail(failure, inputLine, to));
+            return;
+        }
+        // A shell that is not attached fails at once.
+        client();
+        try {
+            retries.repeat(() -> {
+                CompletableFuture<Throwable> failed = new CompletableFuture<>();
+                submit(request, toEvent, failed::complete).join();
+                if (failed.isDone()) {
+                    throw unwrapped(failed.join());
+                }
+                return true;
+            });
+        } catch (PeerLinkException e) {
+            fail(e, inputLine, to);
+        }
+    }
+
+    private static RuntimeException unwrapped(Throwable failure) {
+        Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+        return cause instanceof RuntimeException known ? known : new CompletionException(cause);
+    }
+
+    /**
+     * Submits a request once. It is synchronized with {@link #onReceipt}, so that a receipt cannot arrive between the submission and its
+     * entry in {@code outstanding}.
+     *
+     * @return a future that completes once the result is printed, or the failure is passed on
+     */
+    private synchronized <T> CompletableFuture<Void> submit(
+            Supplier<? extends CompletableFuture<? extends T>> request,
+            Function<T, OutputEvent> toEvent,
+            Consumer<Throwable> onFailure) {
         CompletableFuture<Void> printed = request.get().handle((value, failure) -> {
             if (failure == null) {
+                retries.succeeded();
                 printer.print(toEvent.apply(value));
             } else {
-                fail(failure, inputLine, to);
+                onFailure.accept(failure);
             }
             return null;
         });
         Long number = requestNumber.incrementAndGet();
         outstanding.put(number, printed);
         printed.whenComplete((done, failure) -> outstanding.remove(number));
+        return printed;
     }
 
     /** Sets the line number of the current piped command, starting at 1. */

@@ -30,8 +30,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -239,6 +242,53 @@ final class PipedShellTest {
     }
 
     @Test
+    void aScriptWaitsOutTemporaryRefusalsAndKeepsItsOrder() throws IOException {
+        peer.hasKey = true;
+        peer.sendRefusals.add(refusal(ErrorCode.RATE_LIMITED, Duration.ofMillis(1)));
+        peer.sendRefusals.add(refusal(ErrorCode.INBOX_FULL, Duration.ZERO));
+
+        int exit = run("alice", "SEND_MSG bob one", "SEND_MSG bob two");
+
+        assertThat(peer.sent).containsExactly("bob: one", "bob: two");
+        assertThat(exit).isZero();
+    }
+
+    @Test
+    void aScriptWaitsOnlyOnceForARefusalThatDoesNotEnd() {
+        peer.hasKey = true;
+        // One millisecond of patience allows at most one retry.
+        ShellSession shell = new ShellSession(peer, Duration.ofMillis(1), printer(), event -> {});
+        peer.sendRefusals.addAll(Collections.nCopies(100, refusal(ErrorCode.INBOX_FULL, Duration.ZERO)));
+        byte[] script = "SEND_MSG bob hello\n".repeat(3).getBytes(StandardCharsets.UTF_8);
+
+        int exit = ShellCommand.piped(shell, new ByteArrayInputStream(script), printer(), "alice");
+
+        assertThat(lines).hasSize(3).allMatch(line -> line.startsWith("error: INBOX_FULL"));
+        assertThat(peer.sendRefusals).hasSizeGreaterThanOrEqualTo(96);
+        assertThat(exit).isEqualTo(5);
+    }
+
+    @Test
+    void theEndOfTheSessionEndsTheWaitOfAScript() throws Exception {
+        peer.hasKey = true;
+        peer.sendRefusals.add(refusal(ErrorCode.RATE_LIMITED, Duration.ofHours(1)));
+        byte[] script = "SEND_MSG bob hello\n".getBytes(StandardCharsets.UTF_8);
+        CompletableFuture<Integer> exit = CompletableFuture.supplyAsync(
+                () -> ShellCommand.piped(session(), new ByteArrayInputStream(script), printer(), "alice"));
+        await().until(peer.sendRefusals::isEmpty);
+
+        peer.attached
+                .join()
+                .onEvent(new ConnectionEvent.Refused(new PeerLinkException(ErrorCode.SUSPENDED, "for now", "", false)));
+
+        assertThat(exit.get(20, TimeUnit.SECONDS)).isEqualTo(7);
+    }
+
+    private static PeerLinkException refusal(ErrorCode code, Duration retryAfter) {
+        return new PeerLinkException(code, "not now", "", true, retryAfter, null);
+    }
+
+    @Test
     void requestTimeoutCoversALeaderChange() {
         assertThat(PeerSource.requestTimeout(Duration.ofSeconds(2))).isEqualTo(Duration.ofSeconds(30));
         assertThat(PeerSource.requestTimeout(Duration.ofSeconds(90))).isEqualTo(Duration.ofSeconds(90));
@@ -262,6 +312,7 @@ final class PipedShellTest {
         private final List<String> sent = new CopyOnWriteArrayList<>();
         private final List<String> marked = new CopyOnWriteArrayList<>();
         private final CompletableFuture<ConnectionListener> attached = new CompletableFuture<>();
+        private final Queue<PeerLinkException> sendRefusals = new ConcurrentLinkedQueue<>();
         private boolean hasKey;
         private boolean closed;
         private volatile @Nullable PeerLinkException refusal;
@@ -317,6 +368,10 @@ final class PipedShellTest {
             if (message.to().equals("ghost")) {
                 return CompletableFuture.failedFuture(
                         new PeerLinkException(ErrorCode.UNKNOWN_NAME, "no such peer", "", false));
+            }
+            PeerLinkException refused = sendRefusals.poll();
+            if (refused != null) {
+                return CompletableFuture.failedFuture(refused);
             }
             sent.add((message.isSealed() ? "sealed " : "") + message.to() + ": "
                     + new String(message.body(), java.nio.charset.StandardCharsets.UTF_8));

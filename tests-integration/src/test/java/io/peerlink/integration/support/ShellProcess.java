@@ -41,7 +41,11 @@ public final class ShellProcess implements AutoCloseable {
      * @param data the {@code XDG_DATA_HOME} that holds its keys
      */
     public static ShellProcess start(List<String> servers, Path data, String... arguments) {
-        ProcessBuilder builder = prepare(servers, data, arguments);
+        return start(prepare(servers, data, arguments));
+    }
+
+    /** Starts a process from {@link #prepare}. */
+    public static ShellProcess start(ProcessBuilder builder) {
         try {
             return new ShellProcess(builder.command(), builder.start());
         } catch (IOException e) {
