@@ -8,9 +8,9 @@ import { reportUnknown } from "./unknown-options.js";
 
 /**
  * The start of a conversation's last message. `text` has at most 200 characters, and `bytes` is the size of the whole body. A `binary`
- * body is not text in its charset.
+ * body is not text in its charset. A `withheld` message was edited after this peer left the group, and has no text.
  * @typedef {{id: string, sequence: number, sender: string, sentAt: Date, contentType: string, text: string, bytes: number,
- *     binary: boolean, retracted: boolean}} MessagePreview
+ *     binary: boolean, retracted: boolean, withheld?: boolean}} MessagePreview
  */
 
 /**
@@ -277,7 +277,8 @@ function previewOf(json) {
   const start = [...text.slice(0, 2 * PREVIEW_CHARACTERS_MAX)].slice(0, PREVIEW_CHARACTERS_MAX).join("");
   // A replacement character marks malformed bytes, unless the sender wrote it in UTF-8.
   const binary = text.includes("\uFFFD") && !isUtf8(body);
-  return { id, sequence, sender, sentAt, contentType, text: start, bytes: body.length, binary, retracted: json.retracted ?? false };
+  const { retracted = false, withheld } = json;
+  return { id, sequence, sender, sentAt, contentType, text: start, bytes: body.length, binary, retracted, ...(withheld && { withheld }) };
 }
 
 /** @param {Uint8Array} body */

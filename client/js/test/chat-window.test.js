@@ -125,6 +125,16 @@ test("the next message and a read mark update the conversation list without a re
   assert.deepEqual([counts(list), calls], [["bob 0", "carol 3"], []]);
 });
 
+test("the conversation list marks a withheld last message", async (t) => {
+  const { client, refresh } = await connected(t);
+  const list = client.conversationList();
+  const edited = { ...listed("bob", 1), last_message: { ...stored(1, ""), withheld: true } };
+
+  await refresh(list, [listing([listed("carol", 3), edited])]);
+
+  assert.deepEqual(list.items.map(({ lastMessage }) => lastMessage.withheld), [undefined, true]);
+});
+
 test("an older response does not undo a message, and the routers' count wins afterwards", async (t) => {
   const { cluster, client, refresh, next } = await connected(t);
   const list = client.conversationList();

@@ -79,8 +79,8 @@ export function Bubble({ session: { http, name: self }, timeline, message, first
  * @param {Names} [names]
  */
 export function quotation(message, names) {
-  const { sender, retracted } = message;
-  return html`<b title=${sender}><bdi>${names?.get(sender) || sender}</bdi></b> <bdi class=${retracted ? "omitted" : undefined}>${excerpt(fromContent(message))}</bdi>`;
+  const { sender, retracted, withheld } = message;
+  return html`<b title=${sender}><bdi>${names?.get(sender) || sender}</bdi></b> <bdi class=${retracted || withheld ? "omitted" : undefined}>${excerpt(fromContent(message))}</bdi>`;
 }
 
 /** @param {{unsent: PendingMessage, timeline: Timeline}} props */

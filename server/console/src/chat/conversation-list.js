@@ -71,7 +71,7 @@ function row({ activity, name: self }, conversation, selected) {
         <time>${isMuted(conversation) && html`<span role="img" aria-label="Muted"><${Icon} name="muted" /></span>`}${activeAt && clockOrDate(activeAt)}</time>
         ${typist
           ? html`<span class="preview typing">${group ? `${typist} is typing…` : "typing…"}</span>`
-          : html`<span class="preview">${author}<bdi class=${last?.retracted ? "omitted" : undefined}>${last ? preview(last) : none}</bdi></span>`}
+          : html`<span class="preview">${author}<bdi class=${last?.retracted || last?.withheld ? "omitted" : undefined}>${last ? preview(last) : none}</bdi></span>`}
         ${unread > 0 && html`<span class="badge" aria-label=${`${count} unread`}>${count}</span>`}
       </a>
     </li>

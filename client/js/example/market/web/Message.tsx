@@ -21,6 +21,7 @@ export function Message({ item, timeline, own, onEdit }: Props) {
   if (item.headers.kind === "notice") return <li className="notice">{item.text}</li>;
   const message = item.pending ? undefined : item;
   if (message?.retracted) return <li className="notice">Message deleted</li>;
+  if (message?.withheld) return <li className="notice">Edited after you left</li>;
   const time = item.sentAt.toLocaleTimeString([], { timeStyle: "short" });
 
   return (

@@ -28,7 +28,7 @@ export function Orders({ session, offline }: { session: Session; offline: boolea
             <li key={key}>
               <button aria-current={name === chat?.name} onClick={() => open(name)}>
                 <b>{displayName}</b>
-                <small>{lastMessage?.retracted ? "Message deleted" : lastMessage?.text}</small>
+                <small>{lastMessage?.retracted ? "Message deleted" : lastMessage?.withheld ? "Edited after you left" : lastMessage?.text}</small>
                 {unread > 0 && <span className="badge" title="Unread">{unread}</span>}
               </button>
             </li>

@@ -30,6 +30,7 @@ record Envelope(
         int size,
         Optional<String> text,
         boolean retracted,
+        boolean withheld,
         Optional<Instant> editedAt,
         List<Reaction> reactions) {
 
@@ -46,6 +47,7 @@ record Envelope(
                 message.encryption(),
                 body.length,
                 text(message.contentType(), body, message.encryption()),
+                false,
                 false,
                 message.editedAt(),
                 List.of());
@@ -65,6 +67,7 @@ record Envelope(
                 body.length,
                 text(message.contentType(), body, message.encryption()),
                 message.isRetracted(),
+                message.isWithheld(),
                 message.editedAt(),
                 message.reactions());
     }
@@ -82,6 +85,7 @@ record Envelope(
                 Encryption.NONE,
                 body.length,
                 text(job.contentType(), body, Encryption.NONE),
+                false,
                 false,
                 Optional.empty(),
                 List.of());

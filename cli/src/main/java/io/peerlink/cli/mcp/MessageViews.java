@@ -85,7 +85,8 @@ final class MessageViews {
                         !message.contentType().equals(OutgoingMessage.TEXT),
                         "untrusted_content_type",
                         message.contentType())
-                .putIf(message.encryption() != Encryption.NONE, "encryption", message.encryption());
+                .putIf(message.encryption() != Encryption.NONE, "encryption", message.encryption())
+                .putIf(message.withheld(), "withheld", true);
         if (message.retracted()) {
             return view.put("retracted", true);
         }

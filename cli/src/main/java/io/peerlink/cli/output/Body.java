@@ -20,6 +20,7 @@ import java.util.Optional;
  * @param contentType the type that the sender declared
  * @param text the text to display; for binary data, its type and size; empty if the message cannot be decrypted
  * @param base64 the bytes, unless they equal the text in UTF-8
+ * @param withheld true if the message was edited after this peer left its group
  */
 public record Body(
         String contentType,
@@ -28,17 +29,25 @@ public record Body(
         Map<String, String> headers,
         Optional<MessageId> inReplyTo,
         boolean retracted,
+        boolean withheld,
         Optional<Instant> editedAt) {
     private static final Body RETRACTED = new Body(
-            OutgoingMessage.TEXT, "[retracted]", Optional.empty(), Map.of(), Optional.empty(), true, Optional.empty());
+            OutgoingMessage.TEXT,
+            "[retracted]",
+            Optional.empty(),
+            Map.of(),
+            Optional.empty(),
+            true,
+            false,
+            Optional.empty());
 
     Body(String contentType, String text, Optional<String> base64) {
-        this(contentType, text, base64, Map.of(), Optional.empty(), false, Optional.empty());
+        this(contentType, text, base64, Map.of(), Optional.empty(), false, false, Optional.empty());
     }
 
     /** The text, unless it only describes binary data. */
     Optional<String> exactText() {
-        if (retracted) {
+        if (retracted || withheld) {
             return Optional.of("");
         }
         return base64.isEmpty()
@@ -54,7 +63,7 @@ public record Body(
     }
 
     private Body with(Map<String, String> messageHeaders, Optional<MessageId> original, Optional<Instant> edited) {
-        return new Body(contentType, text, base64, messageHeaders, original, false, edited);
+        return new Body(contentType, text, base64, messageHeaders, original, false, false, edited);
     }
 
     static Body of(IncomingMessage message) {
@@ -65,6 +74,17 @@ public record Body(
     static Body of(HistoryMessage message) {
         if (message.isRetracted()) {
             return RETRACTED;
+        }
+        if (message.isWithheld()) {
+            return new Body(
+                    message.contentType(),
+                    "[withheld]",
+                    Optional.empty(),
+                    message.headers(),
+                    message.inReplyTo(),
+                    false,
+                    true,
+                    message.editedAt());
         }
         return of(message.contentType(), message.encryption(), message.body(), message.text())
                 .with(message.headers(), message.inReplyTo(), message.editedAt());

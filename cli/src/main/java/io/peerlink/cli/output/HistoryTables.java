@@ -38,7 +38,8 @@ public final class HistoryTables {
                             .with("body_base64", bodies, Body::base64)
                             .with("headers", bodies, Body::headersAsJson)
                             .with("in_reply_to", bodies, Body::inReplyTo)
-                            .with("retracted", bodies, body -> body.retracted() ? true : Optional.empty()),
+                            .with("retracted", bodies, body -> body.retracted() ? true : Optional.empty())
+                            .with("withheld", bodies, body -> body.withheld() ? true : Optional.empty()),
                     messages,
                     format);
         }

@@ -203,6 +203,9 @@ public final class Printer {
             if (received.body().retracted()) {
                 object.addProperty("retracted", true);
             }
+            if (received.body().withheld()) {
+                object.addProperty("withheld", true);
+            }
             received.body().editedAt().ifPresent(at -> object.addProperty("edited_at", at.toString()));
             received.body().headersAsJson().ifPresent(headers -> object.add("headers", headers));
             received.body().inReplyTo().ifPresent(id -> object.addProperty("in_reply_to", id.toString()));

@@ -27,6 +27,7 @@ final class MessageViewsTest {
                 2,
                 Optional.of("hi"),
                 false,
+                false,
                 Optional.of(Instant.EPOCH),
                 List.of(new Reaction("+1", 2, true)));
 

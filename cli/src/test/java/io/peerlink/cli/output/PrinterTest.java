@@ -151,6 +151,30 @@ final class PrinterTest {
         assertThat(lines.get(3)).endsWith("\"hint\":\"look\",\"to\":\"bob\"}");
     }
 
+    @Test
+    void aWithheldMessageHasAFlagAndAnEmptyTextInJson() {
+        Body body = new Body(
+                OutgoingMessage.TEXT,
+                "[withheld]",
+                Optional.empty(),
+                Map.of(),
+                Optional.empty(),
+                false,
+                true,
+                Optional.empty());
+
+        assertThat(Printer.json(new OutputEvent.Received(
+                                new MessageId("team", 1),
+                                "ann",
+                                Optional.empty(),
+                                Instant.EPOCH,
+                                Encryption.NONE,
+                                false,
+                                body))
+                        .toString())
+                .contains("\"withheld\":true", "\"text\":\"\"");
+    }
+
     private static Body body(String text) {
         return new Body(OutgoingMessage.TEXT, text, Optional.empty());
     }
