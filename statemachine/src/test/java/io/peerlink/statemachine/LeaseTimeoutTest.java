@@ -196,6 +196,21 @@ final class LeaseTimeoutTest {
     }
 
     @Test
+    void aSuspendedWorkerUsesNoAttempt() {
+        queueOf(1, 1);
+        scenario.users("shop", "user")
+                .apply(
+                        scenario.next("user", Commands.joinGroup("jobs")),
+                        lease("user", "jobs", 1, 1),
+                        BackEndCommands.grant("boss", "shop"),
+                        BackEndCommands.suspend("boss", "shop", "user", true));
+
+        scenario.tickAfter(LEASE_MS);
+
+        assertThat(counts()).isEqualTo(new QueueView.Counts(1, 0, 0, 0));
+    }
+
+    @Test
     void aLateDuplicateOfAnEndedLeaseTakesNoJob() {
         queueOf(2, 1);
         scenario.apply(lease("w1", "jobs", 7, 1), settle("w1", "jobs", 7, result(Action.CONFIRM, 1, 1)));

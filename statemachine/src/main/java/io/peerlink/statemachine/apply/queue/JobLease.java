@@ -13,6 +13,7 @@ import io.peerlink.statemachine.state.EntryState;
 import io.peerlink.statemachine.state.FailureReasons;
 import io.peerlink.statemachine.state.JobRange;
 import io.peerlink.statemachine.state.OpenQueue;
+import io.peerlink.statemachine.state.Peers;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -259,7 +260,8 @@ final class JobLease {
         List<JobRange> rows = rows(lease);
         List<JobRange> held =
                 rows.stream().filter(row -> row.isHeldBy(worker, id)).toList();
-        held.forEach(mayBeUnstarted(lease, held) ? lifecycle::timeOutUncounted : lifecycle::timeOut);
+        held.forEach(
+                mayBeUnstarted(lease, held) || isWorkerSuspended() ? lifecycle::timeOutUncounted : lifecycle::timeOut);
         queue.deleteLease(worker, id);
         if (state.entry().reached(Formats.VERSION_0_6)) {
             queue.putEndedLease(worker, id);
@@ -291,6 +293,11 @@ final class JobLease {
         LastLeaseRecord behind = lease.getPrefetch().getBehind();
         JobRange before = JobRange.find(state.transaction(), queue.name(), behind.getSequence(), behind.getSequence());
         return before != null && before.isUnsettledIn(worker, behind.getLeaseId());
+    }
+
+    private boolean isWorkerSuspended() {
+        return state.entry().reached(Formats.VERSION_0_6)
+                && Peers.findOrEmpty(state.transaction(), worker).getSuspended();
     }
 
     /** Requeues the held jobs, and returns the cost in rows. The empty lease stays until its task ends it. */

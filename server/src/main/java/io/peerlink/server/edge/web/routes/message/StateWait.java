@@ -2,7 +2,6 @@ package io.peerlink.server.edge.web.routes.message;
 
 import com.google.gson.JsonObject;
 import io.peerlink.protocol.v1.AcceptedSends;
-import io.peerlink.protocol.v1.ErrorCode;
 import io.peerlink.protocol.v1.GetStatusRequest;
 import io.peerlink.protocol.v1.GetStatusResponse;
 import io.peerlink.protocol.v1.RecipientState;
@@ -58,8 +57,8 @@ final class StateWait {
     }
 
     /**
-     * Returns the fields for the response. Fails only if the caller is suspended: the message is sent whatever happens to the wait, and a
-     * client must not send it again.
+     * Returns the fields for the response. Never fails: the message is sent whatever happens to the wait, and a client must not send it
+     * again.
      */
     static CompletableFuture<JsonObject> await(
             Exchange exchange, AcceptedSends sent, RecipientState wanted, Duration timeout) {
@@ -68,27 +67,10 @@ final class StateWait {
         return wait.result;
     }
 
-    static boolean isSuspension(Throwable failure) {
-        return Problem.of(failure).error().getCode() == ErrorCode.SUSPENDED;
-    }
-
-    /** Returns the error for a wait that a suspension ended after its message was sent. */
-    static Problem suspended(String id) {
-        return new Problem(
-                        403,
-                        ErrorCode.SUSPENDED,
-                        "the message was sent, but you were suspended during the wait",
-                        "do not send it again; the field id names it")
-                .with(Json.object("id", id));
-    }
-
     private void poll() {
         exchange.call(Operations.GET_STATUS, request.build()).whenComplete((status, failure) -> {
             if (failure == null) {
                 inspect(status);
-            } else if (isSuspension(failure)) {
-                result.completeExceptionally(
-                        suspended(MessageJson.id(request.getConversation(), request.getSequence())));
             } else if (Problem.of(failure).error().getRetryable()
                     && !deadline.hasPassed()
                     && !exchange.requests().isRefusing()) {
