@@ -26,7 +26,7 @@ and has examples.
 - **Bodies** are JSON unless another content type is named. The router refuses a request with an unknown field or query parameter.
   Later versions may add fields to a response.
 - **Errors.** Every operation can fail with a [Problem](#problem), which carries an [error code](errors.md). A failed request has
-  changed nothing, unless its status is 424 or 504 or the problem has the field `lost`.
+  changed nothing, unless its status is 424 or 504 or the problem has the field `lost` or `id`.
 - **Terms.** To *acknowledge* a message means to [confirm](concepts.md#inboxes-and-cursors) it.
 
 The page is generated from `openapi.json`, which every router serves at `/v1/openapi.json`. To change the page, edit that file

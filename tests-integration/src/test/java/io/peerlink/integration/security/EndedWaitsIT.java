@@ -147,14 +147,11 @@ final class EndedWaitsIT {
                                 error -> assertThat(error.code().name()).isIn(codes));
             }
             // Clients repeat a request after a 401, so a call that has sent its message must not end with one.
-            assertThat(
+            assertThat(List.of(
                             suspended
-                                    ? List.of(
-                                            response(request).expect(403, "SUSPENDED"),
-                                            response(status).expect(403, "SUSPENDED"))
-                                    : List.of(
-                                            response(request).expect(504, "OUTCOME_UNKNOWN"),
-                                            response(status).expect(201)))
+                                    ? response(request).expect(403, "SUSPENDED")
+                                    : response(request).expect(504, "OUTCOME_UNKNOWN"),
+                            response(status).expect(201)))
                     .allSatisfy(response -> assertThat(response.text("id")).contains("-silent/"));
         }
 

@@ -130,8 +130,13 @@ public final class ReplyRoutes {
      * cannot repeat anything, and gets the cause.
      */
     private static Problem interrupted(String id, Throwable failure) {
-        if (StateWait.isSuspension(failure)) {
-            return StateWait.suspended(id);
+        if (Problem.of(failure).error().getCode() == ErrorCode.SUSPENDED) {
+            return new Problem(
+                            403,
+                            ErrorCode.SUSPENDED,
+                            "the message was sent, but you were suspended during the wait",
+                            "do not send it again; the field id names it")
+                    .with(Json.object("id", id));
         }
         return new Problem(
                         504,
