@@ -71,6 +71,7 @@ test("addresses groups, users and webhooks", async () => {
   await api.backEnd("shop").putUser("a/b|1", { display_name: "Ann" });
   await api.backEnd("shop").putUser("42", { suspended: true });
   await api.backEnd("shop").putGroup("order-1", { members: ["42"], retentionMs: 60_000 });
+  await api.backEnd("shop").deleteGroup("order-1", { history: true });
   await api.backEnd("shop").groups({ after: "order-1" });
   await api.backEnd("shop").webhook.status();
   await api.webhook.set("https://example.com/hook", { mode: "notify", afterMs: 1_500 });
@@ -84,6 +85,7 @@ test("addresses groups, users and webhooks", async () => {
     'PUT /v1/issuers/shop/users/a%2Fb%7C1 {"display_name":"Ann"}',
     'PUT /v1/issuers/shop/users/42 {"suspended":true}',
     'PUT /v1/issuers/shop/groups/order-1 {"retention":"60000ms","members":["42"]}',
+    "DELETE /v1/groups/order-1?history=true",
     "GET /v1/issuers/shop/groups?after=order-1",
     "GET /v1/issuers/shop/webhook",
     'PUT /v1/me/webhook {"url":"https://example.com/hook","mode":"notify","after":"1500ms"}',

@@ -389,6 +389,12 @@ def test_a_back_end_suspends_a_user_and_manages_groups(peer):
     first = api.managed_groups("shop", limit=1)
     assert [each["group"] for each in api.managed_groups("shop", after=first["cursor"])["groups"]] == ["order-2"]
 
+    api.send("order-2", "private")
+    api.delete_group("order-2")
+    assert len(api.history("order-2")) == 1
+    api.delete_group("order-2", history=True)
+    assert api.history("order-2") == []
+
 
 def test_nothing_is_lost_or_doubled_across_a_leader_kill(peer):
     sender, receiver = peer("sender"), peer("receiver")

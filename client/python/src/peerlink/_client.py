@@ -180,4 +180,5 @@ class Client:
     erase_user = _blocking(AsyncClient.erase_user)
     add_members = _blocking(AsyncClient.add_members)
     put_group = _blocking(AsyncClient.put_group)
+    delete_group = _blocking(AsyncClient.delete_group)
     managed_groups = _blocking(AsyncClient.managed_groups)

@@ -133,10 +133,12 @@ final class ChatCommandIT {
         String revision = cli.json("eve changes club").get("revision").getAsString();
 
         assertThat(cli.run("eve edit club/1 hello")).containsExactly("Edited club/1");
-        assertThat(cli.fail(1, "eve react club/1", "a\u202e")).contains("hidden characters");
+        assertThat(cli.fail(1, "eve react club/1", "a b")).contains("without spaces");
         cli.run("eve react club/1 a");
         cli.run("eve mute club --for 1h");
+        cli.run("eve profile set --display-name Evelyn");
         assertThat(cli.run("eve profile set --no-listed")).containsExactly("Unlisted eve");
+        assertThat(cli.run("eve profile show")).anyMatch(line -> line.contains("Evelyn"));
         try (ShellProcess shell = cli.start("eve shell --activity")) {
             shell.type("REACT club/1 -1", "Reacted to club/1 with -1");
             shell.awaitLine("A message changed; see HISTORY club");

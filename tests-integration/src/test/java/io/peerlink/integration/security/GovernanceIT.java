@@ -315,7 +315,13 @@ final class GovernanceIT {
                     .containsExactly(0, "One", true);
             assertThat(any.eraseUser("blog", "reader")).isEqualTo(reader);
             any.deleteGroup("article-1");
-            api.manage("article-2").delete().join();
+            any.deleteGroupWithHistory("article-1");
+            api.send(OutgoingMessage.text("article-2", "private"));
+            api.manage("article-2").deleteWithHistory().join();
+            assertThat(List.of("article-1", "article-2"))
+                    .allSatisfy(
+                            group -> assertThat(api.history(group, 0, 10).join().messages())
+                                    .isEmpty());
             assertThat(blog.groups("", 1).join().items()).isEmpty();
         }
     }
@@ -356,6 +362,9 @@ final class GovernanceIT {
         cli(0, admin, "retract case-1/1");
         assertThat(cli(0, admin, "group ban case-1 " + name)).contains("Banned " + name);
         assertThat(cli(0, admin, "group delete case-1")).contains("Deleted case-1");
+        assertThat(cli(0, api, "history case-1")).contains("case-1/1");
+        cli(0, api, "group delete case-1 --history");
+        assertThat(cli(0, api, "history case-1")).doesNotContain("case-1/1");
     }
 
     /** Returns the output and the errors of a command that must exit with the status. */

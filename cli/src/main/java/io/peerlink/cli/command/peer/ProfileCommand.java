@@ -53,20 +53,10 @@ public final class ProfileCommand implements Callable<Integer> {
         });
     }
 
-    @Command(header = "Replace your profile. A new one is listed in the directory.")
+    @Command(header = "Replace your profile, or change only its listing. A new one is listed.")
     int set(
-            @Option(
-                            names = "--display-name",
-                            paramLabel = "TEXT",
-                            defaultValue = "",
-                            description = "up to 64 characters")
-                    String displayName,
-            @Option(
-                            names = "--description",
-                            paramLabel = "TEXT",
-                            defaultValue = "",
-                            description = "up to 1000 characters")
-                    String description,
+            @Option(names = "--display-name", paramLabel = "TEXT", description = "up to 64 characters") @Nullable String displayName,
+            @Option(names = "--description", paramLabel = "TEXT", description = "up to 1000 characters") @Nullable String description,
             @Option(names = "--tag", paramLabel = "TAG", split = ",", description = "up to 16 tags") @Nullable List<String> tags,
             @Option(
                             names = "--listed",
@@ -74,14 +64,20 @@ public final class ProfileCommand implements Callable<Integer> {
                             description = "whether searches find the profile (default: unchanged)")
                     @Nullable Boolean listed)
             throws Exception {
-        List<String> given = tags == null ? List.of() : tags;
+        boolean onlyListing = listed != null && displayName == null && description == null && tags == null;
         return PeerTask.run(Objects.requireNonNull(spec), task -> {
             Chat chat = task.client().chat();
             String name = task.client().name();
+            Profile given = new Profile(
+                    name,
+                    Objects.requireNonNullElse(displayName, ""),
+                    Objects.requireNonNullElse(description, ""),
+                    Objects.requireNonNullElse(tags, List.of()));
+            Profile wanted = onlyListing ? task.await(chat.profile(name)).orElse(given) : given;
             task.await(
                     listed == null
-                            ? chat.setProfile(displayName, description, given)
-                            : chat.setProfile(displayName, description, given, listed));
+                            ? chat.setProfile(wanted.displayName(), wanted.description(), wanted.tags())
+                            : chat.setProfile(wanted.displayName(), wanted.description(), wanted.tags(), listed));
             boolean found = listed != null
                     ? listed
                     : task.await(chat.profile(name)).map(Profile::listed).orElse(false);
