@@ -21,7 +21,7 @@ class BackEndCalls:
     ) -> results.User:
         """Creates a user, as the issuer's back end, and returns its `name`.
 
-        `suspended` suspends or restores the user. An argument that is None keeps its value, and so do the description and the tags.
+        `suspended` suspends or restores the user. Only the arguments that are not None change anything.
         """
         return await self._transport.typed(
             results.User,
