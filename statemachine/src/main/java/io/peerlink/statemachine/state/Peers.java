@@ -83,6 +83,8 @@ public final class Peers {
                         .setErased(true)
                         .setPresenceHidden(true)
                         .clearBackEndOf()
+                        .clearRevokedTokens()
+                        .clearSuspendedByFormerIssuers()
                         .clearSubject());
         webhooks.forgetNotified(name, name);
         webhooks.forgetNotified(name, WebhookView.owner(name, existing(name).getIssuer()));
