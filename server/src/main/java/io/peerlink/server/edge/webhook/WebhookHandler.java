@@ -1,7 +1,6 @@
 package io.peerlink.server.edge.webhook;
 
 import com.google.protobuf.ByteString;
-import io.peerlink.log.v1.Command;
 import io.peerlink.protocol.v1.ErrorCode;
 import io.peerlink.protocol.v1.ListWebhooksRequest;
 import io.peerlink.protocol.v1.ListWebhooksResponse;
@@ -64,10 +63,14 @@ public final class WebhookHandler {
                                 + ErrorMapper.limit(context.config().webhooks().max(), "webhooks.max"),
                         "ask an operator to raise the limit");
             }
-            return replaceSecret(
-                    caller,
-                    WebhookMapper.set(caller, request, notifyAfterMs, newSecret()),
-                    notifyAfterMs > 0 ? WebhookMode.WEBHOOK_NOTIFY : WebhookMode.WEBHOOK_DELIVER);
+            return secretSet()
+                    .submit(
+                            writes.batcher(),
+                            caller.peer(),
+                            WebhookMapper.set(caller, request, notifyAfterMs, newSecret()))
+                    .thenApply(set -> response(
+                            set.secret(),
+                            notifyAfterMs > 0 ? WebhookMode.WEBHOOK_NOTIFY : WebhookMode.WEBHOOK_DELIVER));
         });
     }
 
@@ -77,14 +80,9 @@ public final class WebhookHandler {
 
     public CompletableFuture<WebhookSecret> rotate(Principal caller, WebhookSelection selection) {
         return get(caller, selection)
-                .thenCompose(webhook ->
-                        replaceSecret(caller, WebhookMapper.rotate(caller, selection, newSecret()), webhook.getMode()));
-    }
-
-    private CompletableFuture<WebhookSecret> replaceSecret(Principal caller, Command command, WebhookMode mode) {
-        return CommandFuture.repeatable(Outcome.SecretSet.class, writes.mapper())
-                .submit(writes.batcher(), caller.peer(), command)
-                .thenApply(set -> response(set.secret(), mode));
+                .thenCompose(webhook -> secretSet()
+                        .submit(writes.batcher(), caller.peer(), WebhookMapper.rotate(caller, selection, newSecret()))
+                        .thenApply(set -> response(set.secret(), webhook.getMode())));
     }
 
     public CompletableFuture<WebhookTestResult> test(Principal caller, WebhookSelection selection) {
@@ -217,6 +215,10 @@ public final class WebhookHandler {
                 .setSecret("whsec_" + Base64.getEncoder().encodeToString(secret.toByteArray()))
                 .setMode(mode)
                 .build();
+    }
+
+    private CommandFuture<Outcome.SecretSet> secretSet() {
+        return CommandFuture.repeatable(Outcome.SecretSet.class, writes.mapper());
     }
 
     private CommandFuture<Outcome.Done> done() {

@@ -1,7 +1,6 @@
-package io.peerlink.server.edge.auth;
+package io.peerlink.server.edge.protocol;
 
 import io.peerlink.protocol.v1.ErrorCode;
-import io.peerlink.server.edge.protocol.RouterException;
 import java.util.OptionalInt;
 import java.util.function.BooleanSupplier;
 
