@@ -155,10 +155,21 @@ final class PersonalDataIT {
                                         base64(marker("PublishKeys.signature", Treatment.ERASED))))
                 .expect(204);
         // The webhook is not due during the test.
-        writer.put(
+        String webhook = "{\"mode\":\"notify\",\"after\":\"1h\",\"url\":\"http://127.0.0.1:9/"
+                + personal("SetWebhookRequest.url") + "\"}";
+        writer.request(
+                        "PUT",
                         "/v1/me/webhook",
-                        "{'mode':'notify','after':'1h','url':'http://127.0.0.1:9/" + personal("SetWebhookRequest.url")
-                                + "'}")
+                        webhook,
+                        "Idempotency-Key",
+                        marker("SetWebhookRequest.idempotency_key", Treatment.NEVER_STORED))
+                .expect(200);
+        writer.request(
+                        "POST",
+                        "/v1/me/webhook/rotate",
+                        "",
+                        "Idempotency-Key",
+                        marker("WebhookSelection.idempotency_key", Treatment.NEVER_STORED))
                 .expect(200);
         web.put("/v1/peers/writer/grant", "{'issuer':'shop'}").expect(204);
         writer.put("/v1/issuers/shop/users/u%7C" + marker("PutUserRequest.subject", Treatment.NEVER_STORED), "{}")
