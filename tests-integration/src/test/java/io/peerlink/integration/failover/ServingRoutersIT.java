@@ -131,7 +131,7 @@ final class ServingRoutersIT {
             CompletableFuture<WebResponse> query = ida.getLater(history);
             assertThat(session.next().hasGoingAway()).isTrue();
             session.awaitEnd();
-            assertThat(Scrape.get(first, "/readyz").statusCode()).isEqualTo(503);
+            await().atMost(PATIENCE).until(() -> Scrape.get(first, "/readyz").statusCode() == 503);
             query.join().expect(503);
         }
 
