@@ -190,7 +190,8 @@ final class WebInspectionIT {
         }
         laptop.get("/v1/me").expect(401);
         rita.get("/v1/me").expect(200);
-        operator.delete(token).expect(404, "UNKNOWN_TOKEN");
+        operator.delete(token).expect(204);
+        operator.delete("/v1/cluster/peers/rita/tokens/0123456789abcdef").expect(404, "UNKNOWN_TOKEN");
         assertThat(auditLogs()).containsPattern("olive.*RevokePeerToken.*rita");
     }
 
