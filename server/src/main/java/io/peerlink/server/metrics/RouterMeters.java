@@ -61,9 +61,11 @@ public final class RouterMeters implements AutoCloseable {
         this.backlog = new BacklogWatch(raft);
         RaftMeters.register(registry, raft);
         StoreMeters.register(registry, raft, backlog);
-        RatisMetrics measures = new RatisMetrics(() -> raft.status().members().stream()
-                .map(RouterStatus.Member::raftId)
-                .toList());
+        RatisMetrics measures = new RatisMetrics(
+                raft.memberName(),
+                () -> raft.status().members().stream()
+                        .map(RouterStatus.Member::raftId)
+                        .toList());
         registry.getPrometheusRegistry().register(new RatisCollector(measures));
         registry.getPrometheusRegistry().register(new QueueCollector(raft));
         registry.getPrometheusRegistry().register(new DelayCollector(raft));

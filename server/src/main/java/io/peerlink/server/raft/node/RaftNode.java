@@ -57,6 +57,7 @@ import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.CommitInfoProto;
 import org.apache.ratis.protocol.RaftClientAsynchronousProtocol;
 import org.apache.ratis.protocol.RaftGroup;
+import org.apache.ratis.protocol.RaftGroupMemberId;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.DivisionInfo;
@@ -464,6 +465,11 @@ public final class RaftNode implements LocalReplica, Routers, AutoCloseable {
     /** Returns the client addresses of all routers in the current configuration. */
     public List<String> clientAddresses() {
         return peers(division()).stream().map(addresses::client).toList();
+    }
+
+    /** Returns the name by which Ratis knows this member of its group. */
+    public String memberName() {
+        return RaftGroupMemberId.valueOf(server.getId(), group.getGroupId()).toString();
     }
 
     /** Returns the current role, term and indexes. */

@@ -26,16 +26,21 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Reads Ratis' own metrics on demand. Nothing is cached, so a metric that Ratis drops disappears here too. Ratis keeps
- * one registry for the whole process. Thread-safe.
+ * one registry for the whole process, which may hold several routers. Thread-safe.
  */
 public final class RatisMetrics {
     private static final Logger LOGGER = LoggerFactory.getLogger(RatisMetrics.class);
     private static final double NANOS = TimeUnit.SECONDS.toNanos(1);
 
+    private final String member;
     private final Supplier<List<String>> routerIds;
 
-    /** @param routerIds supplies the Raft ids to extract from Ratis' metric names, so that they can be exported as labels */
-    public RatisMetrics(Supplier<List<String>> routerIds) {
+    /**
+     * @param member this router's {@link RaftNode#memberName}
+     * @param routerIds supplies the Raft ids to extract from Ratis' metric names, so that they can be exported as labels
+     */
+    public RatisMetrics(String member, Supplier<List<String>> routerIds) {
+        this.member = member;
         this.routerIds = routerIds;
     }
 
@@ -49,11 +54,16 @@ public final class RatisMetrics {
         List<String> ids = routerIds.get();
         List<RatisMetric> measures = new ArrayList<>();
         for (RatisMetricRegistry registry : MetricRegistries.global().getMetricRegistries()) {
-            if (registry instanceof RatisMetricRegistryImpl ours) {
+            if (registry instanceof RatisMetricRegistryImpl ours && !isOfAnotherMember(ours.getMetricRegistryInfo())) {
                 read(ours.getMetricRegistryInfo(), ours.getDropWizardMetricRegistry(), ids, measures);
             }
         }
         return measures;
+    }
+
+    /** Ratis names a member's registries {@code ID@GROUP}. The names of its transport's registries have no group. */
+    private boolean isOfAnotherMember(MetricRegistryInfo info) {
+        return info.getPrefix().contains("@") && !info.getPrefix().startsWith(member);
     }
 
     private static void read(
