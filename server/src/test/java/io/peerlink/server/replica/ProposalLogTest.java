@@ -82,5 +82,8 @@ final class ProposalLogTest {
         log.applied(outcome(0));
         log.decided(outcome(1));
         assertThat(opened).isNotDone();
+
+        log.applied(outcome(1));
+        assertThat(opened).isCompletedWithValueMatching(AppendResult.Applied.class::isInstance);
     }
 }

@@ -7,6 +7,7 @@ import io.peerlink.client.ClientBuilder;
 import io.peerlink.client.OutgoingMessage;
 import io.peerlink.client.PeerLinkClient;
 import io.peerlink.client.SendReceipt;
+import io.peerlink.client.admin.ClusterClient;
 import io.peerlink.client.identity.Identity;
 import io.peerlink.testkit.TestRouter;
 import java.time.Duration;
@@ -18,6 +19,8 @@ import org.junit.jupiter.api.Timeout;
 /** Uses the SDK and the test kit in an application that has SLF4J 1.7. */
 @Timeout(value = 3, unit = TimeUnit.MINUTES)
 final class ApplicationTest {
+    private static final int CHECKPOINT_ENTRIES = 100;
+
     @Test
     void theSdkExchangesAMessage() throws Exception {
         try (PeerLinkClient alice = connect(builder("java-alice"));
@@ -30,15 +33,25 @@ final class ApplicationTest {
     void theTestRouterSurvivesCheckpointsUnderSlf4j17() throws Exception {
         assertThrows(ClassNotFoundException.class, () -> Class.forName("org.slf4j.spi.LoggingEventBuilder"));
 
-        try (TestRouter router = TestRouter.start("raft.checkpoint-entries = 100");
+        try (TestRouter router = TestRouter.start("raft.checkpoint-entries = " + CHECKPOINT_ENTRIES);
                 PeerLinkClient alice = connect(router.builder("alice"));
                 PeerLinkClient bob = connect(router.builder("bob"))) {
             // Each send waits for its result, so it is a log entry of its own.
-            for (int i = 0; i < 400; i++) {
+            for (int i = 0; i < 4 * CHECKPOINT_ENTRIES; i++) {
                 alice.send(OutgoingMessage.text("alice", "note " + i));
             }
 
+            awaitCheckpoint(router);
             exchange(alice, bob, "bob");
+        }
+    }
+
+    /** The test's timeout ends the wait if the router takes no checkpoint. */
+    private static void awaitCheckpoint(TestRouter router) throws InterruptedException {
+        try (ClusterClient status = new ClusterClient(Duration.ofSeconds(60))) {
+            while (status.router(router.address()).log().checkpoint() < CHECKPOINT_ENTRIES) {
+                Thread.sleep(100);
+            }
         }
     }
 
