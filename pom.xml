@@ -37,15 +37,20 @@
     <skipTests>${checks.skip}</skipTests>
     <!-- Tests provoke errors on purpose, so their output goes to target/*-reports/CLASS-output.txt. -->
     <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
-    <!-- The compiler's argument for Error Prone. It is slow, so only the extended and long suites apply it to the tests. -->
-    <lint.main>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/generated-.* -Xep:MissingSummary:OFF -Xep:FutureReturnValueIgnored:OFF -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:CheckOptionalEmptiness=true -XepOpt:NullAway:CustomInitializerAnnotations=org.openjdk.jmh.annotations.Setup</lint.main>
-    <lint.tests/>
+    <!-- The compiler's argument for Error Prone. -->
+    <error-prone.argument>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/generated-.* -Xep:MissingSummary:OFF -Xep:FutureReturnValueIgnored:OFF -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:CheckOptionalEmptiness=true -XepOpt:NullAway:CustomInitializerAnnotations=org.openjdk.jmh.annotations.Setup</error-prone.argument>
+    <!-- The default build omits the static checks and the release artifacts. The profiles below add them. -->
+    <lint/>
+    <spotless.check.skip>true</spotless.check.skip>
+    <sbom.skip>true</sbom.skip>
+    <optimize.skip>true</optimize.skip>
+    <!-- Skips the release archives, the shaded jar, and the jars of sources and Javadoc. -->
+    <release.skip>true</release.skip>
     <!-- The tag of the unit tests that only the extended and long suites run. -->
     <unit.excluded>extended</unit.excluded>
-    <!-- Skips the release archives and the SDK's sources and Javadoc jars, which the first-use build does not need. -->
-    <release.skip>false</release.skip>
     <!-- JVM options of test processes, which end before the optimising compiler pays for itself. -->
-    <short.life>-XX:TieredStopAtLevel=1</short.life>
+    <!-- That mode shrinks the code cache to 48 MB, which a JVM with many routers would fill. -->
+    <short.life>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=160m</short.life>
     <!-- The cores that a test's routers see. With four, a router has several web event loops and a writer thread. -->
     <router.cores>4</router.cores>
     <!-- Whether unit tests of two classes may run at the same time. -->
@@ -155,6 +160,7 @@
   <dependencies>
     <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>org.junit.platform</groupId><artifactId>junit-platform-launcher</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><scope>test</scope></dependency>
   </dependencies>
@@ -179,7 +185,7 @@
         <plugin><artifactId>maven-surefire-plugin</artifactId><version>3.6.1</version>
           <configuration>
             <trimStackTrace>false</trimStackTrace>
-            <argLine>${short.life}</argLine>
+            <argLine>${short.life} -XX:+UseSerialGC</argLine>
             <excludedGroups>${unit.excluded}</excludedGroups>
             <!-- Where a module allows it, classes run two at a time, as many wait for clocks and disks. -->
             <properties><configurationParameters>
@@ -197,9 +203,21 @@
             <!-- Unlike Surefire, Failsafe does not read this property by itself. -->
             <skipTests>${skipTests}</skipTests>
             <trimStackTrace>false</trimStackTrace>
-            <argLine>${short.life}</argLine>
+            <!-- Routers run in this JVM too. Tests block threads of the common pool, which those routers also use. -->
+            <argLine>${short.life} -XX:+UseParallelGC -XX:ActiveProcessorCount=${router.cores} -Djava.util.concurrent.ForkJoinPool.common.parallelism=32</argLine>
           </configuration>
           <executions><execution><goals><goal>integration-test</goal><goal>verify</goal></goals></execution></executions>
+        </plugin>
+        <!-- Compiles the timeout policy into a module's tests. A test jar would not exist in a build that skips the tests. -->
+        <plugin><groupId>org.codehaus.mojo</groupId><artifactId>build-helper-maven-plugin</artifactId><version>3.6.1</version>
+          <executions>
+            <execution><id>shared-tests</id><goals><goal>add-test-source</goal><goal>add-test-resource</goal></goals>
+              <configuration>
+                <sources><source>${maven.multiModuleProjectDirectory}/tests-integration/src/shared/java</source></sources>
+                <resources><resource><directory>${maven.multiModuleProjectDirectory}/tests-integration/src/shared/resources</directory></resource></resources>
+              </configuration>
+            </execution>
+          </executions>
         </plugin>
         <plugin>
           <groupId>io.github.ascopes</groupId><artifactId>protobuf-maven-plugin</artifactId><version>3.10.3</version>
@@ -245,20 +263,13 @@
             <!-- Else each shape of a concatenation is linked when it is first used, which a start feels. -->
             <arg>-XDstringConcat=inline</arg>
             <arg>--should-stop=ifError=FLOW</arg>
+            <arg>${lint}</arg>
           </compilerArgs>
           <annotationProcessorPaths>
             <path><groupId>com.google.errorprone</groupId><artifactId>error_prone_core</artifactId><version>${error-prone.version}</version></path>
             <path><groupId>com.uber.nullaway</groupId><artifactId>nullaway</artifactId><version>${nullaway.version}</version></path>
           </annotationProcessorPaths>
         </configuration>
-        <executions>
-          <execution><id>default-compile</id>
-            <configuration><compilerArgs combine.children="append"><arg>${lint.main}</arg></compilerArgs></configuration>
-          </execution>
-          <execution><id>default-testCompile</id>
-            <configuration><compilerArgs combine.children="append"><arg>${lint.tests}</arg></compilerArgs></configuration>
-          </execution>
-        </executions>
       </plugin>
       <plugin>
         <groupId>com.diffplug.spotless</groupId><artifactId>spotless-maven-plugin</artifactId><version>3.11.0</version>
@@ -277,22 +288,49 @@
 
   <profiles>
     <profile>
+      <!-- The static checks, the release artifacts, and the unit tests tagged "extended". -->
+      <id>extended</id>
+      <activation><property><name>env.CI</name><value>true</value></property></activation>
+      <properties>
+        <lint>${error-prone.argument}</lint>
+        <spotless.check.skip>false</spotless.check.skip>
+        <release.skip>false</release.skip>
+        <optimize.skip>false</optimize.skip>
+        <sbom.skip>${checks.skip}</sbom.skip>
+        <unit.excluded/>
+      </properties>
+    </profile>
+    <profile>
+      <!-- Every test, so also those that read the release artifacts. -->
+      <id>long</id>
+      <properties>
+        <release.skip>false</release.skip>
+        <optimize.skip>false</optimize.skip>
+        <sbom.skip>${checks.skip}</sbom.skip>
+        <unit.excluded/>
+      </properties>
+    </profile>
+    <profile>
+      <!-- The command of docs/installation.md. -->
+      <id>installation</id>
+      <activation><property><name>maven.test.skip</name></property></activation>
+      <properties>
+        <release.skip>false</release.skip>
+        <optimize.skip>false</optimize.skip>
+        <sbom.skip>${checks.skip}</sbom.skip>
+      </properties>
+    </profile>
+    <profile>
+      <!-- Follows "extended", so that it overrides that profile when CI=true. -->
       <id>quick</id>
       <activation><property><name>quick</name></property></activation>
       <properties>
         <checks.skip>true</checks.skip>
         <maven.test.skip>true</maven.test.skip>
-        <lint.main/>
+        <lint/>
+        <release.skip>false</release.skip>
+        <optimize.skip>false</optimize.skip>
       </properties>
-    </profile>
-    <profile>
-      <id>extended</id>
-      <activation><property><name>env.CI</name><value>true</value></property></activation>
-      <properties><lint.tests>${lint.main}</lint.tests><unit.excluded/></properties>
-    </profile>
-    <profile>
-      <id>long</id>
-      <properties><lint.tests>${lint.main}</lint.tests><unit.excluded/></properties>
     </profile>
     <profile>
       <!-- Fuzz tests make up new input, each for so long, instead of running what was kept; and no other test runs. -->

@@ -23,7 +23,7 @@
       <plugin>
         <groupId>org.cyclonedx</groupId><artifactId>cyclonedx-maven-plugin</artifactId>
         <configuration>
-          <skip>${checks.skip}</skip>
+          <skip>${sbom.skip}</skip>
           <projectType>application</projectType>
           <outputFormat>json</outputFormat>
           <outputDirectory>${project.build.directory}/sbom</outputDirectory>
@@ -110,7 +110,7 @@
           </execution>
           <!-- Class data archives for the copy in target/dist. They are valid only at this path, so the release archive has none. -->
           <execution><id>archive-classes</id><phase>package</phase><goals><goal>run</goal></goals>
-            <configuration><target>
+            <configuration><skip>${optimize.skip}</skip><target>
               <exec executable="${project.build.directory}/dist/bin/peerlink-server" failonerror="false" failifexecutionfails="false"
                 timeout="300000" output="${project.build.directory}/optimize.log">
                 <env key="JAVA_HOME" value="${java.home}"/>
@@ -160,6 +160,7 @@
                   <goal>run</goal>
                 </goals>
                 <configuration>
+                  <skip>${release.skip}</skip>
                   <target>
                     <ant antfile="${project.basedir}/repository.xml"/>
                   </target>

@@ -4,7 +4,7 @@
   <parent><groupId>io.peerlink</groupId><artifactId>peerlink</artifactId><version>0.6.0</version></parent>
   <artifactId>peerlink-tests-integration</artifactId>
   <name>PeerLink integration tests</name>
-  <description>Starts the assembled distribution as real processes and kills them; structure and tidiness as tests</description>
+  <description>Tests whole clusters, in one JVM and as processes of the distribution, and the structure of the code</description>
 
   <properties>
     <jmh.version>1.37</jmh.version>
@@ -21,7 +21,6 @@
     <dependency><groupId>io.peerlink</groupId><artifactId>peerlink-cli</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.peerlink</groupId><artifactId>peerlink-bench</artifactId><scope>test</scope></dependency>
     <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>org.junit.platform</groupId><artifactId>junit-platform-launcher</artifactId><scope>test</scope></dependency>
     <!-- Makes up bad input, and keeps what was bad once. -->
     <dependency><groupId>com.code-intelligence</groupId><artifactId>jazzer-junit</artifactId><scope>test</scope></dependency>
     <!-- Plants bugs into routers and clients, so that the torture harness is tested too. -->
@@ -40,8 +39,9 @@
 
   <build>
     <plugins>
+      <plugin><groupId>org.codehaus.mojo</groupId><artifactId>build-helper-maven-plugin</artifactId></plugin>
       <plugin><groupId>com.diffplug.spotless</groupId><artifactId>spotless-maven-plugin</artifactId>
-        <configuration><java><includes><include>src/test/java/**/*.java</include><include>acceptance/**/*.java</include></includes></java></configuration>
+        <configuration><java><includes><include>src/*/java/**/*.java</include><include>acceptance/**/*.java</include></includes></java></configuration>
       </plugin>
       <plugin><artifactId>maven-compiler-plugin</artifactId>
         <configuration>
@@ -63,19 +63,13 @@
         <configuration>
           <!-- Routers of a test live for seconds, too short for the optimising compiler to pay off. -->
           <environmentVariables><PEERLINK_JAVA_OPTS>${short.life} -XX:ActiveProcessorCount=${router.cores}</PEERLINK_JAVA_OPTS></environmentVariables>
-          <systemPropertyVariables><peerlink.version>${project.version}</peerlink.version></systemPropertyVariables>
+          <systemPropertyVariables>
+            <peerlink.version>${project.version}</peerlink.version>
+            <peerlink.release-artifacts.skipped>${release.skip}</peerlink.release-artifacts.skipped>
+          </systemPropertyVariables>
         </configuration>
         <executions>
-          <execution><id>default</id><configuration><groups>(${suite}) &amp; !parallel &amp; !torture</groups></configuration></execution>
-          <!-- Torture runs, one at a time, and planted bugs, two at a time. -->
-          <execution><id>torture</id><goals><goal>integration-test</goal></goals>
-            <configuration>
-              <groups>(${suite}) &amp; torture</groups>
-              <properties><configurationParameters>
-                junit.jupiter.execution.parallel.mode.classes.default = concurrent
-              </configurationParameters></properties>
-            </configuration>
-          </execution>
+          <execution><id>default</id><configuration><groups>(${suite}) &amp; !parallel</groups></configuration></execution>
           <!-- Classes that are not sensitive to timing run two at a time, because they mostly wait. -->
           <execution><id>parallel</id><goals><goal>integration-test</goal></goals>
             <configuration>
@@ -100,9 +94,8 @@
   </build>
   <profiles>
     <profile>
-      <!-- Adds the tests tagged "extended" and the short torture run. Continuous integration uses it. -->
+      <!-- Adds the tests tagged "extended" and the short torture run. CI=true does not activate it, because .ci/run has a stage for them. -->
       <id>extended</id>
-      <activation><property><name>env.CI</name><value>true</value></property></activation>
       <properties><suite>!long</suite></properties>
     </profile>
     <profile>

@@ -10,6 +10,11 @@
   <artifactId>peerlink-client-shaded</artifactId>
   <name>PeerLink client, shaded</name>
   <description>The Java SDK with its own copies of protobuf, gRPC, Guava and Tink</description>
+  <properties>
+    <!-- A build that does not shade leaves an empty jar, which must not reach a repository. -->
+    <maven.install.skip>${release.skip}</maven.install.skip>
+    <maven.deploy.skip>${release.skip}</maven.deploy.skip>
+  </properties>
   <dependencies>
     <dependency>
       <groupId>io.peerlink</groupId>
@@ -40,6 +45,7 @@
               <goal>shade</goal>
             </goals>
             <configuration>
+              <skip>${release.skip}</skip>
               <artifactSet>
                 <excludes>
                   <exclude>org.slf4j:*</exclude>

@@ -116,6 +116,7 @@
               <goal>jar-no-fork</goal>
             </goals>
             <configuration>
+              <skipSource>${release.skip}</skipSource>
               <includes>
                 <include>io/peerlink/testkit/**</include>
               </includes>
@@ -133,6 +134,7 @@
               <goal>jar</goal>
             </goals>
             <configuration>
+              <skip>${release.skip}</skip>
               <sourceFileIncludes>
                 <sourceFileInclude>io/peerlink/testkit/*.java</sourceFileInclude>
               </sourceFileIncludes>

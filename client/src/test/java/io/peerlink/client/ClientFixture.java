@@ -51,7 +51,7 @@ abstract class ClientFixture {
     }
 
     static ConditionFactory await() {
-        return Awaitility.await().atMost(Duration.ofSeconds(20)).pollInterval(Duration.ofMillis(5));
+        return Awaitility.await().pollInterval(Duration.ofMillis(5));
     }
 
     static ErrorCode errorOf(CompletableFuture<?> future) {

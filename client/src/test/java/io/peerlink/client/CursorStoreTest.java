@@ -1,10 +1,10 @@
 package io.peerlink.client;
 
+import static io.peerlink.testing.Timeouts.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.peerlink.protocol.v1.ClientFrame;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -103,7 +103,7 @@ class CursorStoreTest extends ClientFixture {
         asked.join();
 
         try {
-            assertThat(client.sendAsync(text("x"))).succeedsWithin(Duration.ofSeconds(20));
+            assertThat(client.sendAsync(text("x"))).succeedsWithin(PATIENCE);
         } finally {
             answer.complete(1L);
         }
@@ -119,12 +119,12 @@ class CursorStoreTest extends ClientFixture {
         PeerLinkClient client = start(builder(router).cursorStore(store(answer::join, saved -> {})));
         client.subscribe(SubscribeOptions.manual(), message -> handled.add(message.text()));
         CompletableFuture<ReadMark> mark = client.markRead("alice~bob");
-        assertThat(client.sendAsync(text("x"))).succeedsWithin(Duration.ofSeconds(20));
+        assertThat(client.sendAsync(text("x"))).succeedsWithin(PATIENCE);
         assertThat(mark).isNotDone();
 
         answer.complete(0L);
 
-        assertThat(mark).succeedsWithin(Duration.ofSeconds(20));
+        assertThat(mark).succeedsWithin(PATIENCE);
     }
 
     @Test

@@ -79,7 +79,6 @@ class FailoverTest extends ClientFixture {
         await().until(() -> hellosAfterLeaderLoss(others) > 0);
         // The limit is per router, because the client also contacts the other follower if a reply takes over 250 ms.
         await().during(Duration.ofMillis(700))
-                .atMost(Duration.ofSeconds(10))
                 .until(() -> others.stream().allMatch(router -> hellosAfterLeaderLoss(List.of(router)) <= 1));
 
         second.leads(2);

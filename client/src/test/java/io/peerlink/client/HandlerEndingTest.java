@@ -3,6 +3,7 @@ package io.peerlink.client;
 import static io.peerlink.protocol.v1.JobAction.JOB_CONFIRM;
 import static io.peerlink.protocol.v1.JobAction.JOB_RELEASE;
 import static io.peerlink.protocol.v1.JobAction.JOB_RETURN;
+import static io.peerlink.testing.Timeouts.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -133,7 +134,7 @@ final class HandlerEndingTest extends ClientFixture {
                         router.address())
                 .start();
         try {
-            assertThat(program.waitFor(60, TimeUnit.SECONDS)).isTrue();
+            assertThat(program.waitFor(PATIENCE.toSeconds(), TimeUnit.SECONDS)).isTrue();
         } finally {
             program.destroyForcibly();
         }

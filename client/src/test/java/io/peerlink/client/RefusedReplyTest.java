@@ -3,6 +3,7 @@ package io.peerlink.client;
 import static io.peerlink.protocol.v1.JobAction.JOB_CONFIRM;
 import static io.peerlink.protocol.v1.JobAction.JOB_RELEASE;
 import static io.peerlink.protocol.v1.JobAction.JOB_RETURN;
+import static io.peerlink.testing.Timeouts.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -29,7 +30,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** A temporary refusal of a reply must use no attempt, and must not repeat the handler's work. */
 final class RefusedReplyTest extends ClientFixture {
     private static final long MINUTE_MS = 60_000;
-    private static final Duration PATIENCE = Duration.ofSeconds(20);
 
     private final FakeRouter router = router("r1");
     private final List<JobAction> results = new CopyOnWriteArrayList<>();

@@ -1,5 +1,6 @@
 package io.peerlink.client;
 
+import static io.peerlink.testing.Timeouts.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -205,10 +206,10 @@ class SendingTest extends ClientFixture {
                 .thenApply(receipt -> client.groups().join())
                 .thenApply(asked -> client.groups().join());
 
-        assertThat(groups).succeedsWithin(Duration.ofSeconds(20)).isEqualTo(List.of("team-of-r1"));
+        assertThat(groups).succeedsWithin(PATIENCE).isEqualTo(List.of("team-of-r1"));
         CompletableFuture<List<String>> inAnswer =
                 client.groups().thenApply(asked -> client.groups().join());
-        assertThat(inAnswer).succeedsWithin(Duration.ofSeconds(20));
+        assertThat(inAnswer).succeedsWithin(PATIENCE);
     }
 
     @Test
@@ -267,7 +268,7 @@ class SendingTest extends ClientFixture {
         router.leads(1);
 
         assertThat(errorOf(tooLarge)).isEqualTo(ErrorCode.BODY_TOO_LARGE);
-        assertThat(behind).succeedsWithin(Duration.ofSeconds(20));
+        assertThat(behind).succeedsWithin(PATIENCE);
         assertThat(cluster.accepted()).containsExactly("x");
         assertThat(client.unsettled()).isZero();
     }
@@ -355,7 +356,7 @@ class SendingTest extends ClientFixture {
         assertThat(drained).isTrue();
         assertThat(client.unsettled()).isEqualTo(1);
         // The future completes on the callback executor, possibly after drain has returned.
-        assertThat(first).succeedsWithin(Duration.ofSeconds(20));
+        assertThat(first).succeedsWithin(PATIENCE);
         assertThat(second).isNotDone();
     }
 

@@ -1,5 +1,6 @@
 package io.peerlink.client;
 
+import static io.peerlink.testing.Timeouts.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.peerlink.client.identity.Identity;
@@ -36,7 +37,7 @@ class SharingTest extends ClientFixture {
         await().until(() -> router.connections.size() > threads);
         router.frozen = false;
 
-        assertThat(sent).succeedsWithin(Duration.ofSeconds(20));
+        assertThat(sent).succeedsWithin(PATIENCE);
         assertThat(patient).allMatch(client -> client.state() == ConnectionState.ATTACHED);
     }
 
@@ -44,7 +45,7 @@ class SharingTest extends ClientFixture {
     void allClientsReconnectWhenTheirConnectionBreaks() {
         List<PeerLinkClient> all = connectSome("breaks", 3 * threads);
         router.breakStreams();
-        all.forEach(client -> assertThat(client.sendAsync(text("x"))).succeedsWithin(Duration.ofSeconds(20)));
+        all.forEach(client -> assertThat(client.sendAsync(text("x"))).succeedsWithin(PATIENCE));
         assertThat(router.connections)
                 .as("the clients share their new connections too")
                 .hasSizeBetween(2, 3 * threads);
@@ -60,7 +61,7 @@ class SharingTest extends ClientFixture {
 
         router.frozen = false;
         router.breakStreams();
-        answers.forEach(answer -> assertThat(answer).succeedsWithin(Duration.ofSeconds(20)));
+        answers.forEach(answer -> assertThat(answer).succeedsWithin(PATIENCE));
     }
 
     private List<PeerLinkClient> connectSome(String name, int clients) {

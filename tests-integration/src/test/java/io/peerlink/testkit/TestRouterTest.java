@@ -1,5 +1,6 @@
 package io.peerlink.testkit;
 
+import static io.peerlink.testing.Timeouts.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -15,7 +16,6 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
@@ -25,7 +25,6 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 @ExtendWith(PeerLinkExtension.class)
 final class TestRouterTest {
-    private static final Duration WAIT = Duration.ofSeconds(30);
 
     @Test
     void keepsAMessageAcrossARestart(TestRouter router) throws Exception {
@@ -37,7 +36,7 @@ final class TestRouterTest {
 
         CompletableFuture<String> received = new CompletableFuture<>();
         bob.subscribe(message -> received.complete(message.text()));
-        assertThat(received).succeedsWithin(WAIT).isEqualTo("hello");
+        assertThat(received).succeedsWithin(PATIENCE).isEqualTo("hello");
         try (InputStream description =
                 router.webAddress().resolve("/v1/openapi.json").toURL().openStream()) {
             assertThat(description).asString(StandardCharsets.UTF_8).contains("openapi");
@@ -83,7 +82,7 @@ final class TestRouterTest {
                 .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                 .start();
         try {
-            assertThat(program.onExit()).succeedsWithin(WAIT.multipliedBy(2));
+            assertThat(program.onExit()).succeedsWithin(PATIENCE.multipliedBy(2));
             assertThat(program.exitValue()).isZero();
         } finally {
             program.destroyForcibly();
@@ -112,12 +111,12 @@ final class TestRouterTest {
         PeerLinkClient alice = router.client("alice");
 
         Path probe = router.dataDirectory().resolve("disk.probe");
-        await().atMost(WAIT).ignoreExceptions().until(() -> {
+        await().ignoreExceptions().until(() -> {
             Files.deleteIfExists(probe);
             return Files.isDirectory(Files.createDirectory(probe));
         });
 
-        await().atMost(WAIT).until(() -> alice.state() != ConnectionState.ATTACHED);
+        await().until(() -> alice.state() != ConnectionState.ATTACHED);
         assertThatThrownBy(router::close).hasMessageContaining("LOG_NOT_WRITTEN");
     }
 

@@ -5,6 +5,7 @@ import io.peerlink.cli.error.ExitCode;
 import io.peerlink.client.PeerLinkException;
 import io.peerlink.client.RouterTrust;
 import io.peerlink.client.admin.ClusterClient;
+import io.peerlink.client.admin.LogFormats;
 import io.peerlink.client.admin.RouterInfo;
 import io.peerlink.client.identity.Identity;
 import io.peerlink.net.LocalPorts;
@@ -260,6 +261,16 @@ public final class LocalCluster implements AutoCloseable {
         return info(router, false)
                 .filter(info -> info.leader().isPresent() && info.log().committed() > 0)
                 .isPresent();
+    }
+
+    /** Returns true if the router responds and the newest log format that it supports is in force. */
+    public boolean hasNewestFormat(LocalRouter router) {
+        try (ClusterClient cluster = new ClusterClient(CALL_LIMIT, trust, operator)) {
+            LogFormats formats = cluster.logFormats(router.clientAddress());
+            return formats.inForce() == formats.supported();
+        } catch (PeerLinkException e) {
+            return false;
+        }
     }
 
     /**

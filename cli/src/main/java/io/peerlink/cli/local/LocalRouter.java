@@ -27,6 +27,7 @@ public final class LocalRouter {
     private volatile @Nullable Process process;
 
     private @Nullable Supplier<List<String>> webUrls;
+    private RouterLauncher launcher = RouterLauncher.CHILD_PROCESS;
 
     /** The router's addresses as host:port: for gRPC clients, routers, monitoring and the HTTP API. */
     record Addresses(String client, String raft, String http, String web) {}
@@ -75,6 +76,11 @@ public final class LocalRouter {
     /** Enables the HTTP API, in development mode, from the next start. */
     void enableWeb(Supplier<List<String>> urls) {
         webUrls = urls;
+    }
+
+    /** Sets how this router is started, from its next start. */
+    public void launchWith(RouterLauncher how) {
+        launcher = how;
     }
 
     /** The address of the HTTP API, as host:port; see {@link LocalCluster#withWeb}. */
@@ -135,7 +141,7 @@ public final class LocalRouter {
                         String.valueOf(ProcessHandle.current().pid()));
         builder.redirectInput(ProcessBuilder.Redirect.from(Path.of("/dev/null").toFile()));
         try {
-            process = builder.start();
+            process = launcher.start(this, builder);
         } catch (IOException e) {
             throw new IllegalStateException("cannot start " + startScript, e);
         }

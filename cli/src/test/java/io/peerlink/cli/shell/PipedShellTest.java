@@ -1,5 +1,6 @@
 package io.peerlink.cli.shell;
 
+import static io.peerlink.testing.Timeouts.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -234,9 +235,9 @@ final class PipedShellTest {
             Printer printer = printer();
             CompletableFuture<Integer> exit =
                     CompletableFuture.supplyAsync(() -> ShellCommand.piped(session, silence, printer, "alice"));
-            peer.attached.get(5, TimeUnit.SECONDS).onEvent(new ConnectionEvent.Refused(refusal));
+            peer.attached.get(PATIENCE.toSeconds(), TimeUnit.SECONDS).onEvent(new ConnectionEvent.Refused(refusal));
 
-            assertThat(exit.get(5, TimeUnit.SECONDS)).isEqualTo(3);
+            assertThat(exit.get(PATIENCE.toSeconds(), TimeUnit.SECONDS)).isEqualTo(3);
         }
         assertThat(lines).containsExactly("error: NOT_REGISTERED nobody");
     }
@@ -281,7 +282,7 @@ final class PipedShellTest {
                 .join()
                 .onEvent(new ConnectionEvent.Refused(new PeerLinkException(ErrorCode.SUSPENDED, "for now", "", false)));
 
-        assertThat(exit.get(20, TimeUnit.SECONDS)).isEqualTo(7);
+        assertThat(exit.get(PATIENCE.toSeconds(), TimeUnit.SECONDS)).isEqualTo(7);
     }
 
     private static PeerLinkException refusal(ErrorCode code, Duration retryAfter) {

@@ -1,6 +1,7 @@
 package io.peerlink.server.edge;
 
 import static io.peerlink.server.edge.limits.AcceptPacer.STEP_CONNECTIONS;
+import static io.peerlink.testing.Timeouts.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.peerlink.server.config.ConfigLoader;
@@ -49,7 +50,7 @@ public final class SilentCrowd {
                 Socket socket = new Socket();
                 sockets.add(socket);
                 socket.connect(port);
-                assertThat(stillAccepting.poll(30, TimeUnit.SECONDS))
+                assertThat(stillAccepting.poll(PATIENCE.toSeconds(), TimeUnit.SECONDS))
                         .as("accepting after connection %d", number)
                         .isEqualTo(number % STEP_CONNECTIONS != 0);
             }

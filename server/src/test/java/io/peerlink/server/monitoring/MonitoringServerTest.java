@@ -1,5 +1,6 @@
 package io.peerlink.server.monitoring;
 
+import static io.peerlink.testing.Timeouts.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -20,7 +21,6 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -29,8 +29,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 final class MonitoringServerTest {
-    private static final Duration CALL_LIMIT = Duration.ofSeconds(10);
-    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     private final HttpClient client = HttpClient.newHttpClient();
     private volatile Optional<String> leader = Optional.of("n1");
@@ -66,7 +64,7 @@ final class MonitoringServerTest {
         return client.send(
                 HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + http.port() + path))
                         .method(method, BodyPublishers.noBody())
-                        .timeout(CALL_LIMIT)
+                        .timeout(PATIENCE)
                         .build(),
                 BodyHandlers.ofString());
     }
@@ -164,10 +162,8 @@ final class MonitoringServerTest {
             for (Socket socket : List.of(first, second)) {
                 socket.getOutputStream().write("GET /metrics HT".getBytes(StandardCharsets.ISO_8859_1));
             }
-            await().atMost(TIMEOUT)
-                    .ignoreExceptions()
-                    .until(() -> call("GET", "/healthz").statusCode() == 200);
-            first.setSoTimeout((int) TIMEOUT.toMillis());
+            await().ignoreExceptions().until(() -> call("GET", "/healthz").statusCode() == 200);
+            first.setSoTimeout((int) PATIENCE.toMillis());
             assertThat(first.getInputStream().read()).as("it was cut off").isEqualTo(-1);
         }
     }

@@ -1,5 +1,6 @@
 package io.peerlink.statemachine.snapshot;
 
+import static io.peerlink.testing.Timeouts.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -17,7 +18,6 @@ import io.peerlink.statemachine.store.RocksStore;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -147,7 +147,7 @@ final class CheckpointTest {
             return made;
         });
         Set<LogPosition> own = new HashSet<>();
-        await().atMost(Duration.ofMinutes(1)).until(() -> {
+        await().until(() -> {
             register("peer" + index);
             digests.put(machine.view().applied(), machine.view().digest());
             if (index % 10 == 9) {
@@ -157,7 +157,7 @@ final class CheckpointTest {
         });
         over.set(true);
 
-        List<Checkpoint> made = preparing.get(1, TimeUnit.MINUTES);
+        List<Checkpoint> made = preparing.get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
         digests.put(LogPosition.NONE, emptyDigest());
         assertThat(made)
                 .hasSizeGreaterThan(3)

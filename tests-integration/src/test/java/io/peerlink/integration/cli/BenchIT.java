@@ -1,18 +1,19 @@
 package io.peerlink.integration.cli;
 
+import static io.peerlink.testing.Timeouts.LONG_PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.google.gson.Gson;
 import com.google.gson.JsonObject;
 import io.peerlink.cli.local.LocalRouter;
+import io.peerlink.integration.support.RouterProcesses;
 import io.peerlink.integration.support.Scrape;
 import io.peerlink.integration.support.ShellProcess;
 import io.peerlink.integration.support.TestCluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Runs {@code peerlink bench} briefly to check its counts. Speed is not tested. */
 @Tag("parallel")
 @Tag("long")
+@RouterProcesses(3)
 final class BenchIT {
     private static final int OK = 0;
     private static final int FAILED = 1;
@@ -222,7 +224,6 @@ final class BenchIT {
 
     private static String awaitHome(ShellProcess bench) {
         return await("a router")
-                .atMost(Duration.ofSeconds(30))
                 .until(
                         () -> bench.children().stream()
                                 .map(BenchIT::home)
@@ -237,7 +238,6 @@ final class BenchIT {
             String home = awaitHome(bench);
             bench.kill();
             await("the benchmark's routers have exited")
-                    .atMost(Duration.ofSeconds(30))
                     .until(() -> ProcessHandle.allProcesses().map(BenchIT::home).noneMatch(home::equals));
         }
     }
@@ -270,7 +270,7 @@ final class BenchIT {
         try (ShellProcess bench = start("bench online --users 30 --rate 50 --fault kill --warmup 0s --idle 1s"
                 + " --duration 2s --fault-duration 2s --no-progress --json")) {
             await("the report or an error")
-                    .atMost(Duration.ofMinutes(4))
+                    .atMost(LONG_PATIENCE)
                     .until(() -> !bench.output().isEmpty() || !bench.errors().isEmpty());
             assertThat(bench.end()).as("%s %s", bench.output(), bench.errors()).isEqualTo(OK);
             JsonObject figures = figures(bench);
@@ -295,7 +295,7 @@ final class BenchIT {
         try (ShellProcess bench = start("bench online --users 200 --storm-users 150 --rate 50 --fault storm"
                 + " --warmup 0s --idle 0s --duration 1s --fault-duration 1s --no-progress --json")) {
             await("the report or an error")
-                    .atMost(Duration.ofMinutes(4))
+                    .atMost(LONG_PATIENCE)
                     .until(() -> !bench.output().isEmpty() || !bench.errors().isEmpty());
             assertThat(bench.end()).as("%s %s", bench.output(), bench.errors()).isEqualTo(OK);
             JsonObject figures = figures(bench);

@@ -7,6 +7,7 @@ import io.peerlink.client.identity.Fingerprint;
 import io.peerlink.client.identity.KnownRouters;
 import io.peerlink.integration.support.ClusterPorts;
 import io.peerlink.integration.support.Distribution;
+import io.peerlink.integration.support.RouterProcesses;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -20,15 +21,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests {@code bin/cluster} on ports and directories that were used before, with and without TLS. */
 @Tag("parallel")
-@Order(1)
 @Tag("long")
+@RouterProcesses(3)
 final class ClusterScriptIT {
     private static final int OK = 0;
     private static final int CONFLICT = 4;

@@ -6,10 +6,11 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.peerlink.cli.local.LocalCluster;
 import io.peerlink.cli.local.LocalRouter;
 import io.peerlink.cli.local.RouterPlacement;
+import io.peerlink.integration.support.Clusters;
 import io.peerlink.integration.support.CommandResult;
 import io.peerlink.integration.support.Distribution;
+import io.peerlink.integration.support.RouterProcesses;
 import io.peerlink.integration.support.ShellProcess;
-import io.peerlink.integration.support.TestCluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The commands work without a passwd entry and on current JDKs, and print only what is meant for their user. */
 @Tag("parallel")
 @Tag("extended")
+@RouterProcesses(1)
 final class EnvironmentIT {
     private static final int OK = 0;
     private static final int UNAVAILABLE = 5;
@@ -84,8 +86,7 @@ final class EnvironmentIT {
         Map<String, String> java = Map.of("JAVA_HOME", currentJdk(), "PEERLINK_LOG_FORMAT", "json");
         RouterPlacement place = new RouterPlacement(RouterPlacement.LOOPBACK.host(), List.of(), java);
         try (LocalCluster cluster = LocalCluster.prepare(Distribution.home(), scratch, List.of(place), "")) {
-            cluster.start();
-            LocalRouter router = cluster.awaitLeader(TestCluster.PATIENCE);
+            LocalRouter router = Clusters.start(cluster);
 
             CommandResult command = peerlink(java, "cluster", "leader", "--servers", router.clientAddress());
 

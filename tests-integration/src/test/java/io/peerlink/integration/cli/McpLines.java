@@ -1,9 +1,9 @@
 package io.peerlink.integration.cli;
 
+import static io.peerlink.testing.Timeouts.PATIENCE;
 import static org.awaitility.Awaitility.await;
 
 import io.peerlink.integration.support.ShellProcess;
-import io.peerlink.integration.support.TestCluster;
 import java.util.Optional;
 
 /** Calls the tools of a {@code peerlink mcp} process. JSON arguments may use single quotes. */
@@ -28,7 +28,7 @@ final class McpLines {
         String field = "\"id\":" + ++id + ",";
         server.type(("{'jsonrpc':'2.0'," + field + "'method':'" + method + "','params':" + parameters + "}")
                 .replace('\'', '"'));
-        return await().atMost(TestCluster.PATIENCE)
+        return await().atMost(PATIENCE)
                 .until(
                         () -> server.output().stream()
                                 .filter(line -> line.contains(field))

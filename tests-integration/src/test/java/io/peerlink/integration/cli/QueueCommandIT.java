@@ -7,7 +7,6 @@ import com.google.gson.JsonParser;
 import io.peerlink.integration.support.CommandResult;
 import io.peerlink.integration.support.InProcessRouter;
 import io.peerlink.integration.support.ShellProcess;
-import io.peerlink.integration.support.TestCluster;
 import io.peerlink.integration.support.web.WebResponse;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -54,8 +53,7 @@ final class QueueCommandIT {
             workers.forEach(worker -> assertThat(Terminal.finish(worker, 0).output())
                     .hasSize(3)
                     .allMatch(line -> line.startsWith("Confirmed nine/")));
-            await().atMost(TestCluster.PATIENCE)
-                    .untilAsserted(
+            await().untilAsserted(
                             () -> assertThat(shell.output()).anyMatch(line -> line.startsWith("Delivered to w3")));
         } finally {
             workers.forEach(ShellProcess::close);
@@ -193,8 +191,7 @@ final class QueueCommandIT {
         Terminal cli = withQueue("lea", "many");
         try (ShellProcess shell = cli.start("lea shell")) {
             IntStream.rangeClosed(1, 1_001).forEach(i -> shell.type("SEND_MSG many job " + i));
-            await().atMost(TestCluster.PATIENCE)
-                    .until(() -> shell.output().stream().filter("Sent"::equals).count() == 1_001);
+            await().until(() -> shell.output().stream().filter("Sent"::equals).count() == 1_001);
         }
 
         assertThat(cli.run("lea history many -n 2000")).hasSize(1_001);
@@ -228,8 +225,7 @@ final class QueueCommandIT {
         }
         cli.run("kim queue update keyed --on-dead continue");
         // The next tick releases the key.
-        await().atMost(TestCluster.PATIENCE)
-                .untilAsserted(() -> assertThat(cli.json("kim queue ls").toString())
-                        .contains("\"ready\":1", "\"on_dead\":\"continue\""));
+        await().untilAsserted(() ->
+                assertThat(cli.json("kim queue ls").toString()).contains("\"ready\":1", "\"on_dead\":\"continue\""));
     }
 }

@@ -7,6 +7,7 @@ import com.google.gson.JsonParser;
 import io.peerlink.client.OutgoingMessage;
 import io.peerlink.client.identity.Identity;
 import io.peerlink.integration.support.DeliveryLedger;
+import io.peerlink.integration.support.RouterProcesses;
 import io.peerlink.integration.support.ShellProcess;
 import io.peerlink.integration.support.TestCluster;
 import io.peerlink.integration.support.TestPeer;
@@ -14,7 +15,6 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -22,7 +22,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the exact output lines and exit codes on which scripts rely. */
 @Tag("parallel")
-@Order(Integer.MAX_VALUE)
 final class ShellIT {
     private static final int OK = 0;
     private static final int FAILED = 1;
@@ -49,6 +48,7 @@ final class ShellIT {
     }
 
     @Test
+    @RouterProcesses(1)
     void threeShellsPrintTheExpectedLinesAcrossALeaderKill() {
         try (ShellProcess ann = peerlink("shell", "--id", "ann");
                 ShellProcess ben = peerlink("shell", "--id", "ben");

@@ -5,10 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.peerlink.cli.local.LocalCluster;
 import io.peerlink.cli.local.LocalRouter;
 import io.peerlink.cli.local.RouterPlacement;
+import io.peerlink.integration.support.Clusters;
 import io.peerlink.integration.support.CommandResult;
 import io.peerlink.integration.support.Distribution;
+import io.peerlink.integration.support.RouterProcesses;
 import io.peerlink.integration.support.ShellProcess;
-import io.peerlink.integration.support.TestCluster;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** A router works with a heap below the default. */
 @Tag("parallel")
 @Tag("extended")
+@RouterProcesses(1)
 final class SmallHeapIT {
     @TempDir
     private Path scratch;
@@ -35,8 +37,7 @@ final class SmallHeapIT {
                 List.of(),
                 Map.of("PEERLINK_JAVA_OPTS", "-XX:TieredStopAtLevel=1 " + heap));
         try (LocalCluster cluster = LocalCluster.prepare(Distribution.home(), scratch, List.of(place), "")) {
-            cluster.start();
-            LocalRouter router = cluster.awaitLeader(TestCluster.PATIENCE);
+            LocalRouter router = Clusters.start(cluster);
             String bench = "bench send --senders 4 --size 16384 --warmup 1s --duration 5s --servers ";
 
             CommandResult result = CommandResult.run(

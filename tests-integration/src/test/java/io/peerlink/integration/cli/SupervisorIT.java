@@ -1,11 +1,12 @@
 package io.peerlink.integration.cli;
 
+import static io.peerlink.testing.Timeouts.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.peerlink.integration.support.Distribution;
 import io.peerlink.integration.support.OpsFiles;
-import io.peerlink.integration.support.TestCluster;
+import io.peerlink.integration.support.RouterProcesses;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Runs {@code bin/peerlink-server --supervise} with a fake {@code java}, to test which exits it propagates and which it restarts. */
 @Tag("parallel")
 @Tag("extended")
+@RouterProcesses(1)
 final class SupervisorIT {
     private static final String TELLS_ITS_VERSION = """
             #!/bin/sh
@@ -68,7 +70,7 @@ final class SupervisorIT {
     }
 
     private static int exitStatus(Process supervisor) throws InterruptedException {
-        assertThat(supervisor.waitFor(TestCluster.PATIENCE.toSeconds(), TimeUnit.SECONDS))
+        assertThat(supervisor.waitFor(PATIENCE.toSeconds(), TimeUnit.SECONDS))
                 .as("it ends")
                 .isTrue();
         return supervisor.exitValue();
@@ -83,9 +85,7 @@ final class SupervisorIT {
                 echo router runs
                 wait
                 """);
-        await("the router runs")
-                .atMost(TestCluster.PATIENCE)
-                .until(() -> Files.readString(output).contains("router runs"));
+        await("the router runs").until(() -> Files.readString(output).contains("router runs"));
         started = supervisor.descendants().toList();
         assertThat(new ProcessBuilder("kill", "-" + signal, String.valueOf(supervisor.pid()))
                         .start()
@@ -93,9 +93,7 @@ final class SupervisorIT {
                 .isZero();
         assertThat(exitStatus(supervisor)).isZero();
         assertThat(Files.readAllLines(output)).containsExactly("router runs", "router told to stop");
-        await("nothing is left")
-                .atMost(TestCluster.PATIENCE)
-                .until(() -> started.stream().noneMatch(ProcessHandle::isAlive));
+        await("nothing is left").until(() -> started.stream().noneMatch(ProcessHandle::isAlive));
     }
 
     @ParameterizedTest

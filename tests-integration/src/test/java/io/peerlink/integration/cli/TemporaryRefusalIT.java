@@ -66,7 +66,7 @@ final class TemporaryRefusalIT {
                         .isEqualTo(text);
             }
 
-            await().atMost(TestCluster.PATIENCE).until(() -> command.output().size() >= 3);
+            await().until(() -> command.output().size() >= 3);
             assertThat(command.output()).hasSize(3).allMatch(line -> line.startsWith("Confirmed "));
         }
     }

@@ -1,5 +1,6 @@
 package io.peerlink.integration.cli;
 
+import static io.peerlink.testing.Timeouts.PATIENCE;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_16LE;
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -14,7 +15,6 @@ import io.peerlink.client.identity.Identity;
 import io.peerlink.integration.support.CommandResult;
 import io.peerlink.integration.support.InProcessRouter;
 import io.peerlink.integration.support.ShellProcess;
-import io.peerlink.integration.support.TestCluster;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
@@ -135,7 +135,7 @@ final class TextInputIT {
     }
 
     private static String invite() {
-        return new ClusterAdmin(ROUTER.servers(), TestCluster.PATIENCE)
+        return new ClusterAdmin(ROUTER.servers(), PATIENCE)
                 .createInvite(Optional.empty(), Duration.ofHours(1))
                 .code();
     }
@@ -145,7 +145,7 @@ final class TextInputIT {
                 .servers(ROUTER.servers())
                 .identity(Identity.loadOrCreate(scratch.resolve("peerlink"), name))
                 .inviteCode(invite())
-                .connectTimeout(TestCluster.PATIENCE)
+                .connectTimeout(PATIENCE)
                 .build()
                 .connect();
     }

@@ -1,5 +1,6 @@
 package io.peerlink.integration.cli;
 
+import static io.peerlink.testing.Timeouts.LONG_PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -13,6 +14,7 @@ import io.peerlink.client.QueueInfo;
 import io.peerlink.client.WorkQueue;
 import io.peerlink.client.identity.Identity;
 import io.peerlink.integration.support.Distribution;
+import io.peerlink.integration.support.RouterProcesses;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -20,7 +22,6 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
@@ -32,8 +33,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** {@code peerlink demo --web}, as a visitor sees it. */
 @Tag("long")
+@RouterProcesses(3)
 final class WebDemoIT {
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
     private static final String LEADER = "kill -9 (\\d+)";
 
     @TempDir
@@ -70,9 +71,9 @@ final class WebDemoIT {
 
                 assertHelpdeskAnswers(visitor);
                 long confirmed = thumbnails(visitor).totals().confirmed();
-                await().atMost(PATIENCE)
+                await().atMost(LONG_PATIENCE)
                         .until(() -> thumbnails(visitor).totals().confirmed() > confirmed + 5);
-                await().atMost(PATIENCE)
+                await().atMost(LONG_PATIENCE)
                         .untilAsserted(() -> assertThat(
                                         visitor.history("lobby", 0, 0).join().messages())
                                 .extracting(HistoryMessage::text)
@@ -83,7 +84,8 @@ final class WebDemoIT {
 
             List<ProcessHandle> routers = demo.children().toList();
             demo.destroy();
-            assertThat(demo.waitFor(PATIENCE.toSeconds(), TimeUnit.SECONDS)).isTrue();
+            assertThat(demo.waitFor(LONG_PATIENCE.toSeconds(), TimeUnit.SECONDS))
+                    .isTrue();
             assertThat(demo.exitValue()).as(output()).isZero();
             assertThat(routers).hasSize(3).noneMatch(ProcessHandle::isAlive);
             assertThat(temporary).isDirectoryNotContaining("glob:**/peerlink-demo-*");
@@ -100,16 +102,16 @@ final class WebDemoIT {
         visitor.joinGroup("lobby").join();
         WorkQueue queue = visitor.queue("thumbnails");
         queue.join().join();
-        await().atMost(PATIENCE)
+        await().atMost(LONG_PATIENCE)
                 .untilAsserted(() -> assertThat(queue.deadLetters("", 0).join().items())
                         .extracting(letter -> letter.failure().reason())
                         .contains("unsupported image format: image/heic"));
     }
 
     private static void assertHelpdeskAnswers(PeerLinkClient visitor) {
-        HistoryMessage reply = visitor.request(OutgoingMessage.text("helpdesk", "hello"), PATIENCE);
+        HistoryMessage reply = visitor.request(OutgoingMessage.text("helpdesk", "hello"), LONG_PATIENCE);
         MessageId question = reply.inReplyTo().orElseThrow();
-        await().atMost(PATIENCE)
+        await().atMost(LONG_PATIENCE)
                 .untilAsserted(() -> assertThat(visitor.status(question).join().recipients())
                         .extracting(MessageStatus.RecipientStatus::state)
                         .containsExactly(MessageStatus.State.READ));
@@ -131,7 +133,7 @@ final class WebDemoIT {
             HttpRequest request =
                     HttpRequest.newBuilder(URI.create(url + "v1/openapi.json")).build();
             await(url)
-                    .atMost(PATIENCE)
+                    .atMost(LONG_PATIENCE)
                     .ignoreExceptions()
                     .until(() -> http.send(request, HttpResponse.BodyHandlers.discarding())
                                     .statusCode()
@@ -142,7 +144,7 @@ final class WebDemoIT {
     /** Returns the first group of the expression once the demo has printed a match. */
     private String awaitPrinted(String expression) throws IOException {
         Pattern pattern = Pattern.compile(expression);
-        await().atMost(PATIENCE).untilAsserted(() -> assertThat(output()).containsPattern(pattern));
+        await().atMost(LONG_PATIENCE).untilAsserted(() -> assertThat(output()).containsPattern(pattern));
         return Objects.requireNonNull(
                 pattern.matcher(output()).results().findFirst().orElseThrow().group(1));
     }

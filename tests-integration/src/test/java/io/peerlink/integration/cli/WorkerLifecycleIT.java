@@ -2,6 +2,7 @@ package io.peerlink.integration.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.peerlink.integration.support.RouterProcesses;
 import io.peerlink.integration.support.SdkFixture;
 import io.peerlink.integration.support.ShellProcess;
 import io.peerlink.integration.support.TestCluster;
@@ -170,6 +171,7 @@ final class WorkerLifecycleIT {
 
     @Test
     @Tag("long")
+    @RouterProcesses(1)
     void longRunningCommandsWaitForTheCluster() throws Exception {
         Terminal cli = withJob("early", "--max-attempts 1").register("reader", "typist");
         cli.run("early send reader hello");

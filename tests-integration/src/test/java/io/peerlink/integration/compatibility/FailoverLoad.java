@@ -1,10 +1,11 @@
 package io.peerlink.integration.compatibility;
 
+import static io.peerlink.testing.Timeouts.PATIENCE;
+
 import io.peerlink.client.ConnectionEvent;
 import io.peerlink.client.OutgoingMessage;
 import io.peerlink.client.PeerLinkClient;
 import io.peerlink.client.identity.Identity;
-import java.time.Duration;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.BlockingQueue;
@@ -18,7 +19,6 @@ import java.util.concurrent.atomic.AtomicInteger;
  * until its standard input has a byte. It exits with 0 if no peer was disconnected and each message arrived once and in order.
  */
 final class FailoverLoad {
-    private static final Duration WAIT = Duration.ofSeconds(60);
 
     private FailoverLoad() {}
 
@@ -34,7 +34,7 @@ final class FailoverLoad {
             for (int number = 0; !last; number++) {
                 last = System.in.available() > 0;
                 sender.send(OutgoingMessage.text("receiver", String.valueOf(number)));
-                String text = received.poll(WAIT.toSeconds(), TimeUnit.SECONDS);
+                String text = received.poll(PATIENCE.toSeconds(), TimeUnit.SECONDS);
                 if (!String.valueOf(number).equals(text)) {
                     faults.add("expected message " + number + ", got " + text);
                 }
@@ -49,7 +49,7 @@ final class FailoverLoad {
         return PeerLinkClient.builder()
                 .servers(List.of(server))
                 .identity(Identity.generate(name))
-                .connectTimeout(WAIT)
+                .connectTimeout(PATIENCE)
                 .connectionListener(event -> {
                     if (event instanceof ConnectionEvent.Lost
                             || (event instanceof ConnectionEvent.Attached && attaches.incrementAndGet() > 1)) {

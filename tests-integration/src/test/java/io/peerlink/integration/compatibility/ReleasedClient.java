@@ -1,5 +1,6 @@
 package io.peerlink.integration.compatibility;
 
+import static io.peerlink.testing.Timeouts.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -19,6 +20,7 @@ import io.peerlink.client.QueueOptions;
 import io.peerlink.client.Worker;
 import io.peerlink.client.admin.ClusterAdmin;
 import io.peerlink.client.identity.Identity;
+import io.peerlink.integration.support.RouterProcesses;
 import io.peerlink.integration.support.TestCluster;
 import io.peerlink.integration.support.TestIssuer;
 import io.peerlink.integration.support.web.WebClient;
@@ -49,8 +51,8 @@ import org.junit.jupiter.api.io.TempDir;
  * <p>It needs the release's distribution, so it runs only on request; {@code docs/compatibility.md} has the command.
  */
 @ExtendWith(PeerLinkExtension.class)
+@RouterProcesses(3)
 final class ReleasedClient {
-    private static final Duration WAIT = Duration.ofSeconds(60);
     private static final TestIssuer SHOP = new TestIssuer("shop");
 
     @RegisterExtension
@@ -184,18 +186,17 @@ final class ReleasedClient {
                 .connect()) {
             Queue<String> received = new ConcurrentLinkedQueue<>();
             member.subscribe(message -> received.add(message.from() + " " + message.text()));
-            await().atMost(WAIT)
-                    .untilAsserted(() -> assertThat(Files.readAllLines(output)).contains("started"));
+            await().untilAsserted(() -> assertThat(Files.readAllLines(output)).contains("started"));
             if (hasJwt) {
                 backEnd.put(groupPath, "{'members':['" + name + "']}").expect(200);
             } else {
                 backEnd.put("/v1/groups/" + group + "/invitations/" + name, "").expect(204);
             }
-            await().atMost(WAIT).until(() -> member.members(group).join().size() == 2);
+            await().until(() -> member.members(group).join().size() == 2);
             backEnd.send(group, "shipped").expect(201);
             member.send(OutgoingMessage.text(group, "enjoy"));
 
-            assertThat(old.waitFor(WAIT.toSeconds(), TimeUnit.SECONDS)).isTrue();
+            assertThat(old.waitFor(PATIENCE.toSeconds(), TimeUnit.SECONDS)).isTrue();
             assertThat(old.exitValue()).as("%s", Files.readString(output)).isZero();
             assertThat(received).containsExactly(backEndName + " shipped", name + " thanks");
             assertThat(backEnd.get("/v1/conversations/" + group + "/messages/1/status")
@@ -226,9 +227,8 @@ final class ReleasedClient {
     }
 
     private static void lead(LocalRouter router) {
-        ClusterAdmin admin = new ClusterAdmin(CLUSTER.servers(), WAIT);
-        await().atMost(WAIT)
-                .ignoreExceptions()
+        ClusterAdmin admin = new ClusterAdmin(CLUSTER.servers(), PATIENCE);
+        await().ignoreExceptions()
                 .until(() -> admin.transferLeadership(Optional.of(router.id())).equals(router.id()));
     }
 
@@ -236,15 +236,14 @@ final class ReleasedClient {
         loads.put(
                 log,
                 command.redirectErrorStream(true).redirectOutput(log.toFile()).start());
-        await().atMost(WAIT)
-                .untilAsserted(() -> assertThat(Files.readAllLines(log)).contains("started"));
+        await().untilAsserted(() -> assertThat(Files.readAllLines(log)).contains("started"));
     }
 
     private static void finishLoad(Path log, Process load) throws IOException, InterruptedException {
         assertThat(load.isAlive()).as("%s", Files.readString(log)).isTrue();
         load.getOutputStream().write('\n');
         load.getOutputStream().flush();
-        assertThat(load.waitFor(WAIT.toSeconds(), TimeUnit.SECONDS)).isTrue();
+        assertThat(load.waitFor(PATIENCE.toSeconds(), TimeUnit.SECONDS)).isTrue();
         assertThat(load.exitValue()).as("%s", Files.readString(log)).isZero();
     }
 
@@ -278,14 +277,13 @@ final class ReleasedClient {
         });
         Process old = start(router, output);
         try {
-            await().atMost(WAIT).until(() -> peer.queue("paused").purgeWaiting().join() == 1);
-            assertThat(turn).succeedsWithin(WAIT);
+            await().until(() -> peer.queue("paused").purgeWaiting().join() == 1);
+            assertThat(turn).succeedsWithin(PATIENCE);
             peer.schedules()
                     .sendAfter(OutgoingMessage.text("old", "scheduled"), Duration.ofMillis(100))
                     .join();
             MessageId scheduled = new MessageId("new~old", 4);
-            await().atMost(WAIT)
-                    .ignoreExceptions()
+            await().ignoreExceptions()
                     .until(() -> peer.whoLacks(scheduled).join().recipients().isEmpty());
             peer.retract(scheduled).join();
             PeerLinkClient gone = router.client("gone");
@@ -293,13 +291,13 @@ final class ReleasedClient {
                     .delivered("old")
                     .join();
             gone.erase("gone").join();
-            await().atMost(WAIT).until(() -> presence.contains(Presence.State.ONLINE));
+            await().until(() -> presence.contains(Presence.State.ONLINE));
             peer.chat().typing("old", true).join();
             assertThatThrownBy(() -> peer.request(
                             OutgoingMessage.text("old", "ping").withHeader("trace", "1"), Duration.ofSeconds(3)))
                     .isInstanceOfSatisfying(
                             NoReplyException.class, e -> assertThat(e.state()).contains(MessageStatus.State.DELIVERED));
-            assertThat(old.waitFor(WAIT.toSeconds(), TimeUnit.SECONDS)).isTrue();
+            assertThat(old.waitFor(PATIENCE.toSeconds(), TimeUnit.SECONDS)).isTrue();
         } finally {
             old.destroyForcibly();
             worker.close();

@@ -1,5 +1,7 @@
 package io.peerlink.integration.compatibility;
 
+import static io.peerlink.testing.Timeouts.PATIENCE;
+
 import io.peerlink.client.ClientBuilder;
 import io.peerlink.client.MessageId;
 import io.peerlink.client.OutgoingMessage;
@@ -33,10 +35,10 @@ final class ReleasedMember {
                 }
                 old.joinGroup(old.invitations().join().get(0).group()).join();
             }
-            System.out.println(events.poll(30, TimeUnit.SECONDS));
-            System.out.println(events.poll(30, TimeUnit.SECONDS));
+            System.out.println(events.poll(PATIENCE.toSeconds(), TimeUnit.SECONDS));
+            System.out.println(events.poll(PATIENCE.toSeconds(), TimeUnit.SECONDS));
             MessageId id = old.send(OutgoingMessage.text(group, "thanks")).id();
-            System.out.println(events.poll(30, TimeUnit.SECONDS));
+            System.out.println(events.poll(PATIENCE.toSeconds(), TimeUnit.SECONDS));
             old.status(id)
                     .join()
                     .recipients()

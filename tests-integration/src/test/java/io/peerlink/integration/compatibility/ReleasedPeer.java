@@ -1,5 +1,7 @@
 package io.peerlink.integration.compatibility;
 
+import static io.peerlink.testing.Timeouts.PATIENCE;
+
 import io.peerlink.client.MessageId;
 import io.peerlink.client.OutgoingMessage;
 import io.peerlink.client.PeerLinkClient;
@@ -30,7 +32,7 @@ final class ReleasedPeer {
             for (String to : List.of("jobs", "new")) {
                 for (String text : List.of("good", "bad")) {
                     MessageId id = old.send(OutgoingMessage.text(to, text)).id();
-                    System.out.println(events.poll(30, TimeUnit.SECONDS));
+                    System.out.println(events.poll(PATIENCE.toSeconds(), TimeUnit.SECONDS));
                     System.out.println("status "
                             + old.status(id).join().recipients().get(0).state());
                 }
@@ -39,14 +41,14 @@ final class ReleasedPeer {
             old.joinGroup("paused").join();
             MessageId cancelled =
                     old.send(OutgoingMessage.text("paused", "never")).id();
-            System.out.println(events.poll(30, TimeUnit.SECONDS));
+            System.out.println(events.poll(PATIENCE.toSeconds(), TimeUnit.SECONDS));
             System.out.println(
                     "status " + old.status(cancelled).join().recipients().get(0).state());
             System.out.println("groups " + old.groups().join());
             old.send(OutgoingMessage.text("new", "your turn"));
             String event;
             do {
-                event = String.valueOf(events.poll(30, TimeUnit.SECONDS));
+                event = String.valueOf(events.poll(PATIENCE.toSeconds(), TimeUnit.SECONDS));
                 if (!event.startsWith("receipt")) {
                     System.out.println(event);
                 }

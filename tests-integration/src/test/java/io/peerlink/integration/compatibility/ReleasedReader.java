@@ -1,5 +1,7 @@
 package io.peerlink.integration.compatibility;
 
+import static io.peerlink.testing.Timeouts.PATIENCE;
+
 import io.peerlink.client.ChatListener;
 import io.peerlink.client.HistoryMessage;
 import io.peerlink.client.PeerLinkClient;
@@ -30,8 +32,8 @@ final class ReleasedReader {
 
             BlockingQueue<String> received = new LinkedBlockingQueue<>();
             old.subscribe(message -> received.add(message.text()));
-            expect("edited", received.poll(30, TimeUnit.SECONDS));
-            expect("last", received.poll(30, TimeUnit.SECONDS));
+            expect("edited", received.poll(PATIENCE.toSeconds(), TimeUnit.SECONDS));
+            expect("last", received.poll(PATIENCE.toSeconds(), TimeUnit.SECONDS));
             expect(
                     List.of("edited", "last"),
                     old.history("club", 0, 10).join().messages().stream()
@@ -57,7 +59,7 @@ final class ReleasedReader {
 
         Watcher(PeerLinkClient old) throws InterruptedException {
             old.chat().watch(List.of(), this);
-            expect("catch up", signals.poll(30, TimeUnit.SECONDS));
+            expect("catch up", signals.poll(PATIENCE.toSeconds(), TimeUnit.SECONDS));
         }
 
         @Override
@@ -71,7 +73,7 @@ final class ReleasedReader {
         }
 
         void check(PeerLinkClient old) throws InterruptedException {
-            expect("editor types", signals.poll(30, TimeUnit.SECONDS));
+            expect("editor types", signals.poll(PATIENCE.toSeconds(), TimeUnit.SECONDS));
             expect(2L, old.chat().conversations("", 10).join().items().get(0).unread());
             expect(
                     "The Editor",

@@ -1,5 +1,6 @@
 package io.peerlink.integration.compatibility;
 
+import static io.peerlink.testing.Timeouts.LONG_PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -13,6 +14,7 @@ import io.peerlink.integration.storage.CheckpointIT;
 import io.peerlink.integration.support.Distribution;
 import io.peerlink.integration.support.Frames;
 import io.peerlink.integration.support.RawSession;
+import io.peerlink.integration.support.RouterProcesses;
 import io.peerlink.protocol.v1.ListGroupsRequest;
 import io.peerlink.statemachine.Formats;
 import io.peerlink.statemachine.snapshot.CheckpointFiles;
@@ -33,8 +35,8 @@ import org.junit.jupiter.api.Test;
  *
  * <p>It needs the release's distribution, so it runs only on request; {@code docs/compatibility.md} has the command.
  */
+@RouterProcesses(4)
 final class RollingUpgrade {
-    private static final Duration WAIT = Duration.ofMinutes(2);
     /** Small limits, so that a router which was down needs a checkpoint from a leader of the other version. */
     private static final String CONFIG = """
             raft { election-timeout-min = 1s, election-timeout-max = 2s }
@@ -59,13 +61,13 @@ final class RollingUpgrade {
             cluster.withWeb();
         }
         cluster.start();
-        String leader = cluster.awaitLeader(WAIT).clientAddress();
+        String leader = cluster.awaitLeader(LONG_PATIENCE).clientAddress();
         releasedFormat = status.logFormats(leader).supported();
-        await().atMost(WAIT).until(() -> status.logFormats(leader).inForce() == releasedFormat);
+        await().atMost(LONG_PATIENCE).until(() -> status.logFormats(leader).inForce() == releasedFormat);
         startLoad("java", release.java(UpgradeLoad.class, cluster.servers()));
         if (release.hasHttpApi()) {
             startLoad("javascript", release.node("compatibility/upgrade-load.js", cluster.webUrls()));
-            await().atMost(WAIT)
+            await().atMost(LONG_PATIENCE)
                     .until(() -> Files.readString(directory.resolve("javascript.log"))
                             .contains("started"));
         }
@@ -100,7 +102,7 @@ final class RollingUpgrade {
 
         restart(last, Distribution.home());
         for (LocalRouter router : cluster.routers()) {
-            await().atMost(WAIT)
+            await().atMost(LONG_PATIENCE)
                     .until(() -> status.logFormats(router.clientAddress()).inForce() == Formats.NEWEST);
         }
         lead(last);
@@ -111,7 +113,7 @@ final class RollingUpgrade {
         for (Map.Entry<Path, Process> load : loads.entrySet()) {
             finishLoad(load.getKey(), load.getValue());
         }
-        await("equal digests").atMost(WAIT).until(() -> {
+        await("equal digests").atMost(LONG_PATIENCE).until(() -> {
             List<RouterInfo> answers = cluster.digests();
             return answers.size() == 3
                     && answers.stream().map(RouterInfo::digest).distinct().count() == 1;
@@ -125,14 +127,14 @@ final class RollingUpgrade {
 
     /** Release 0.1.0 has no relay. */
     private void redirectsToAnOldLeader(LocalRouter upgraded) {
-        String leader = cluster.awaitLeader(WAIT).clientAddress();
+        String leader = cluster.awaitLeader(LONG_PATIENCE).clientAddress();
         try (RawSession session = RawSession.open(upgraded.clientAddress())) {
             assertThatThrownBy(() -> session.queries().listGroups(ListGroupsRequest.getDefaultInstance()))
                     .hasMessageContaining("NOT_LEADER: the leader is " + leader);
             assertThat(session.send(Frames.hello("early")).error().getLeaderAddress())
                     .isEqualTo(leader);
         }
-        assertThat(new ClusterAdmin(List.of(upgraded.clientAddress()), WAIT).invites())
+        assertThat(new ClusterAdmin(List.of(upgraded.clientAddress()), LONG_PATIENCE).invites())
                 .isEmpty();
     }
 
@@ -140,7 +142,7 @@ final class RollingUpgrade {
         install(release.home());
         LocalRouter old = cluster.prepareRouter("n4");
         old.join();
-        await().atMost(WAIT).until(() -> cluster.info(old, false).isPresent());
+        await().atMost(LONG_PATIENCE).until(() -> cluster.info(old, false).isPresent());
         assertThatThrownBy(() ->
                         admin().add(new RouterInfo.RouterAddress(old.id(), old.clientAddress(), old.raftAddress())))
                 .hasMessageContaining("n4 supports log format " + releasedFormat);
@@ -150,10 +152,10 @@ final class RollingUpgrade {
 
     private void restart(LocalRouter router, Path version) throws IOException {
         router.stop();
-        LocalRouter leader = cluster.awaitLeader(WAIT);
+        LocalRouter leader = cluster.awaitLeader(LONG_PATIENCE);
         long stoppedAt = log(leader).committed();
         await("the leader purges the entries that " + router.id() + " lacks")
-                .atMost(WAIT)
+                .atMost(LONG_PATIENCE)
                 .until(() -> CheckpointIT.firstLogIndex(leader) > stoppedAt);
         install(version);
         router.start();
@@ -161,7 +163,7 @@ final class RollingUpgrade {
     }
 
     private void lead(LocalRouter router) {
-        await().atMost(WAIT)
+        await().atMost(LONG_PATIENCE)
                 .ignoreExceptions()
                 .until(() ->
                         admin().transferLeadership(Optional.of(router.id())).equals(router.id()));
@@ -169,10 +171,10 @@ final class RollingUpgrade {
     }
 
     private void awaitProgressOnAll() {
-        long target = log(cluster.awaitLeader(WAIT)).committed() + 500;
+        long target = log(cluster.awaitLeader(LONG_PATIENCE)).committed() + 500;
         for (LocalRouter router : cluster.routers()) {
             await(router.id() + " applies new entries")
-                    .atMost(WAIT)
+                    .atMost(LONG_PATIENCE)
                     .failFast(
                             router.id() + " or a client halted",
                             () -> !router.isRunning()
@@ -207,7 +209,7 @@ final class RollingUpgrade {
     private static void finishLoad(Path log, Process load) throws IOException, InterruptedException {
         load.getOutputStream().write('\n');
         load.getOutputStream().flush();
-        assertThat(load.waitFor(WAIT.toSeconds(), TimeUnit.SECONDS)).isTrue();
+        assertThat(load.waitFor(LONG_PATIENCE.toSeconds(), TimeUnit.SECONDS)).isTrue();
         List<String> report = Files.readAllLines(log);
         System.out.println(report.get(report.size() - 1));
         assertThat(load.exitValue()).as("%s", report).isZero();

@@ -1,5 +1,7 @@
 package io.peerlink.integration.compatibility;
 
+import static io.peerlink.testing.Timeouts.PATIENCE;
+
 import io.peerlink.integration.structure.Checkout;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -35,7 +37,7 @@ final class SavedTimelines {
                         file.toString())
                 .redirectErrorStream(true)
                 .start();
-        CompletableFuture.delayedExecutor(StoredDataFixture.TIMEOUT.toSeconds(), TimeUnit.SECONDS)
+        CompletableFuture.delayedExecutor(PATIENCE.toSeconds(), TimeUnit.SECONDS)
                 .execute(node::destroyForcibly);
         String output = new String(node.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         if (node.onExit().join().exitValue() != 0) {

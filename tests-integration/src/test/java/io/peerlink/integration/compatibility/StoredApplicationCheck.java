@@ -1,6 +1,6 @@
 package io.peerlink.integration.compatibility;
 
-import static io.peerlink.integration.compatibility.StoredDataFixture.TIMEOUT;
+import static io.peerlink.testing.Timeouts.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -41,10 +41,10 @@ record StoredApplicationCheck(LocalRouter router, JsonObject kept, boolean resto
     }
 
     private void assertErasures() {
-        ClusterAdmin admin = new ClusterAdmin(List.of(router.clientAddress()), TIMEOUT);
+        ClusterAdmin admin = new ClusterAdmin(List.of(router.clientAddress()), PATIENCE);
         assertThat(admin.erasure("purged").state()).isEqualTo(Erasure.State.PURGED);
         for (String name : restored ? List.of("purged", "deleted") : List.of("purged", "deleted", "leaver")) {
-            await().atMost(TIMEOUT).until(() -> admin.erasure(name).state() != Erasure.State.HIDDEN);
+            await().atMost(PATIENCE).until(() -> admin.erasure(name).state() != Erasure.State.HIDDEN);
             peer(name).get("/v1/me").expect(401);
             peer("author").post("/v1/peers", "{'name':'" + name + "'}").expect(409, "NAME_TAKEN");
         }
@@ -64,7 +64,7 @@ record StoredApplicationCheck(LocalRouter router, JsonObject kept, boolean resto
     /** A schedule is at most a year ahead, so one that was stored as pending may be due by now. */
     private void assertPendingUntilDue(String text) {
         WebClient author = peer("author");
-        await().atMost(TIMEOUT).untilAsserted(() -> {
+        await().atMost(PATIENCE).untilAsserted(() -> {
             WebResponse schedule = schedule("reader", text);
             boolean due = Instant.parse(schedule.text("due_at")).isBefore(Instant.now());
             assertThat(schedule.text("state")).isEqualTo(due ? "SENT" : "SCHEDULED");
@@ -87,7 +87,7 @@ record StoredApplicationCheck(LocalRouter router, JsonObject kept, boolean resto
         hooked.put("/v1/me/webhook", "{'url':'" + endpoint.url("moved", post -> 204) + "'}")
                 .expect(200);
 
-        await().atMost(TIMEOUT).until(() -> !endpoint.posts("moved").isEmpty());
+        await().atMost(PATIENCE).until(() -> !endpoint.posts("moved").isEmpty());
         WebhookEndpoint.Post post = endpoint.posts("moved").get(0);
         assertThat(post.values("text")).isEqualTo("not posted yet");
         assertThat(post.isSignedWith(kept.get("secret").getAsString()))

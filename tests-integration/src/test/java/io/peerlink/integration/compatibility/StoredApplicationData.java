@@ -1,6 +1,6 @@
 package io.peerlink.integration.compatibility;
 
-import static io.peerlink.integration.compatibility.StoredDataFixture.TIMEOUT;
+import static io.peerlink.testing.Timeouts.PATIENCE;
 import static org.awaitility.Awaitility.await;
 
 import com.google.gson.JsonObject;
@@ -58,14 +58,14 @@ final class StoredApplicationData implements AutoCloseable {
         api.call("POST /groups/room/join", peer, "");
         api.call("POST /conversations/room/messages", peer, "erased");
         admin.erasePeer(name, state == Erasure.State.PURGED);
-        await().atMost(TIMEOUT).until(() -> admin.erasure(name).state() == state);
+        await().atMost(PATIENCE).until(() -> admin.erasure(name).state() == state);
     }
 
     private void writeWebhooks(StoredApiData api, ClusterAdmin admin) {
         String hooked = api.register("hooked");
         api.keep("secret", api.call("PUT /me/webhook", hooked, "{'url':'" + origin() + "/gone'}"), "secret");
         api.call("POST /conversations/hooked/messages", author, "not posted yet");
-        await().atMost(TIMEOUT)
+        await().atMost(PATIENCE)
                 .until(() ->
                         api.call("GET /me/webhook", hooked, "").get("paused").getAsBoolean());
         admin.grantBackEnd("author", Optional.of("shop"));
@@ -78,7 +78,7 @@ final class StoredApplicationData implements AutoCloseable {
         api.call("DELETE /groups/closed", author, "");
         schedule(api, "sent", "reader", "1ms");
         api.call("DELETE " + schedule(api, "cancelled", "reader", "1d"), author, "");
-        await().atMost(TIMEOUT)
+        await().atMost(PATIENCE)
                 .until(() -> api.call("GET " + failed, author, "").has("code"));
         schedule(api, "in a minute", "reader", "1m");
         schedule(api, "in a year", "reader", "365d");

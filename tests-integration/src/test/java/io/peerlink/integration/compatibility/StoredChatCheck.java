@@ -1,6 +1,6 @@
 package io.peerlink.integration.compatibility;
 
-import static io.peerlink.integration.compatibility.StoredDataFixture.TIMEOUT;
+import static io.peerlink.testing.Timeouts.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -99,7 +99,7 @@ record StoredChatCheck(LocalRouter router, JsonObject kept, boolean restored) {
         cat.acknowledge(cat.get("/v1/inbox").text("cursor"));
 
         await("the group's retention ends")
-                .atMost(TIMEOUT)
+                .atMost(PATIENCE)
                 .until(() -> cat.get(brief).objects("messages").isEmpty());
     }
 

@@ -1,5 +1,7 @@
 package io.peerlink.integration.compatibility;
 
+import static io.peerlink.testing.Timeouts.PATIENCE;
+
 import io.peerlink.cli.local.LocalCluster;
 import io.peerlink.cli.local.LocalRouter;
 import io.peerlink.client.ClientBuilder;
@@ -17,7 +19,6 @@ import java.util.concurrent.CompletableFuture;
 
 /** Runs a short scenario on one router and archives the files that the router and its clients wrote. */
 final class StoredDataFixture {
-    static final Duration TIMEOUT = Duration.ofSeconds(60);
     static final String DATA = "n1";
     static final String BACKUP = "backup";
     /** Identity keys, encryption keys, known peers, tokens and cursors. */
@@ -45,7 +46,7 @@ final class StoredDataFixture {
                 .servers(cluster.servers())
                 .identity(Identity.loadOrCreate(keys, name))
                 .endToEnd(keys)
-                .connectTimeout(TIMEOUT);
+                .connectTimeout(PATIENCE);
     }
 
     static void write(Path distribution, Path archive) throws IOException {
@@ -68,7 +69,7 @@ final class StoredDataFixture {
 
     private static void run(Path distribution, LocalCluster cluster, StoredApplicationData application)
             throws IOException {
-        LocalRouter router = cluster.awaitLeader(TIMEOUT);
+        LocalRouter router = cluster.awaitLeader(PATIENCE);
         StoredApiData api = new StoredApiData(cluster.webUrls().get(0));
         try (PeerLinkClient alice = client(cluster, "alice").build().connect();
                 PeerLinkClient carol = client(cluster, "carol").build().connect();
@@ -95,7 +96,7 @@ final class StoredDataFixture {
             alice.send(OutgoingMessage.bytes("carol", new byte[] {0, 1, -1}, "application/octet-stream"));
             alice.send(OutgoingMessage.text("carol", "sealed").sealed());
             api.writeBeforeCheckpoint();
-            ClusterAdmin admin = new ClusterAdmin(cluster.servers(), TIMEOUT);
+            ClusterAdmin admin = new ClusterAdmin(cluster.servers(), PATIENCE);
             application.writeBeforeCheckpoint(api, admin);
             StoredChatData chat = new StoredChatData(api);
             chat.writeBeforeCheckpoint();

@@ -1,6 +1,6 @@
 package io.peerlink.integration.compatibility;
 
-import static io.peerlink.integration.compatibility.StoredDataFixture.TIMEOUT;
+import static io.peerlink.testing.Timeouts.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 import static org.awaitility.Awaitility.await;
@@ -22,6 +22,7 @@ import io.peerlink.client.OutgoingMessage;
 import io.peerlink.client.PeerLinkClient;
 import io.peerlink.client.admin.ClusterAdmin;
 import io.peerlink.integration.structure.Checkout;
+import io.peerlink.integration.support.Clusters;
 import io.peerlink.integration.support.web.WebClient;
 import io.peerlink.integration.support.web.WebResponse;
 import io.peerlink.integration.support.web.WebhookEndpoint;
@@ -54,6 +55,10 @@ final class StoredDataIT {
         endpoint.close();
     }
 
+    private LocalCluster router() {
+        return Clusters.inThisJvm(StoredDataFixture.router(DISTRIBUTION, directory, endpoint.origin()));
+    }
+
     static List<Path> archives() throws IOException {
         return Baseline.all(Baseline.STORED_DATA);
     }
@@ -62,9 +67,8 @@ final class StoredDataIT {
     @MethodSource("archives")
     void theDataDirectoryKeysCursorAndAuditLogOpen(Path archive) throws IOException {
         Archive.unpack(archive, directory);
-        try (LocalCluster cluster = StoredDataFixture.router(DISTRIBUTION, directory, endpoint.origin())) {
-            cluster.start();
-            LocalRouter router = cluster.awaitLeader(TIMEOUT);
+        try (LocalCluster cluster = router()) {
+            LocalRouter router = Clusters.start(cluster);
 
             List<IncomingMessage> waiting = assertCheckpointContent(cluster, 4);
             assertThat(waiting.get(3).text()).isEqualTo("after the checkpoint");
@@ -74,7 +78,7 @@ final class StoredDataIT {
             assertThat(history(cluster)).containsExactly("Grüße", "handled, not confirmed", "new");
 
             long released = auditLines(router);
-            new ClusterAdmin(cluster.servers(), TIMEOUT).checkpoint(router.clientAddress());
+            new ClusterAdmin(cluster.servers(), PATIENCE).checkpoint(router.clientAddress());
             assertThat(released).isPositive();
             assertThat(auditLines(router)).isGreaterThan(released);
             assertApiData(router, false);
@@ -87,7 +91,7 @@ final class StoredDataIT {
     void theBackupRestores(Path archive) throws Exception {
         Archive.unpack(archive, directory);
         Files.move(directory.resolve(StoredDataFixture.DATA), directory.resolve("unused"));
-        try (LocalCluster cluster = StoredDataFixture.router(DISTRIBUTION, directory, endpoint.origin())) {
+        try (LocalCluster cluster = router()) {
             Process restore = new ProcessBuilder(
                             DISTRIBUTION.resolve("bin/peerlink-server").toString(),
                             "restore",
@@ -98,8 +102,7 @@ final class StoredDataIT {
                     .start();
             String output = new String(restore.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
             assertThat(restore.waitFor()).as(output).isZero();
-            cluster.start();
-            LocalRouter router = cluster.awaitLeader(TIMEOUT);
+            LocalRouter router = Clusters.start(cluster);
 
             assertCheckpointContent(cluster, 3);
             assertThat(bobReceives(cluster)).containsExactly("new");
@@ -196,7 +199,7 @@ final class StoredDataIT {
                     .containsExactly(tuple("carol", State.SENT));
 
             carol.subscribe(received::add);
-            await().atMost(TIMEOUT).until(() -> received.size() == waitingForCarol);
+            await().until(() -> received.size() == waitingForCarol);
         }
         assertThat(received.get(0).text()).isEqualTo("to the group");
         assertThat(received.get(1).body()).containsExactly(0, 1, -1);
@@ -218,7 +221,7 @@ final class StoredDataIT {
                         .connect()) {
             alice.send(OutgoingMessage.text("bob", "new"));
             bob.subscribe(message -> received.add(message.text()));
-            await().atMost(TIMEOUT).until(() -> received.contains("new"));
+            await().until(() -> received.contains("new"));
         }
         return received;
     }

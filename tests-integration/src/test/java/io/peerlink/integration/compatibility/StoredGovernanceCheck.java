@@ -1,6 +1,7 @@
 package io.peerlink.integration.compatibility;
 
 import static io.peerlink.integration.compatibility.StoredGovernanceData.ISSUER;
+import static io.peerlink.testing.Timeouts.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonObject;
@@ -41,8 +42,7 @@ record StoredGovernanceCheck(LocalRouter router, JsonObject kept, boolean restor
     }
 
     private void assertSide() {
-        new ClusterAdmin(List.of(router.clientAddress()), StoredDataFixture.TIMEOUT)
-                .grantBackEnd("support", Optional.empty());
+        new ClusterAdmin(List.of(router.clientAddress()), PATIENCE).grantBackEnd("support", Optional.empty());
 
         peer("service").post("/v1/groups/lobby/join", "").expect(404, "UNKNOWN_NAME");
         user("42").post("/v1/groups/lobby/join", "").expect(204);

@@ -1,5 +1,7 @@
 package io.peerlink.integration.compatibility;
 
+import static io.peerlink.testing.Timeouts.PATIENCE;
+
 import io.peerlink.client.OutgoingMessage;
 import io.peerlink.client.PeerLinkClient;
 import io.peerlink.client.Receipt;
@@ -22,7 +24,6 @@ final class UpgradeLoad {
     private static final long SEND_INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
     private static final String PADDING = " ".repeat(1_000);
     private static final Duration LOAD_MAX = Duration.ofMinutes(15);
-    private static final Duration SETTLE_MAX = Duration.ofMinutes(1);
 
     private UpgradeLoad() {}
 
@@ -57,11 +58,11 @@ final class UpgradeLoad {
                         });
                 LockSupport.parkNanos(SEND_INTERVAL_NANOS);
             }
-            long settleEnd = System.nanoTime() + SETTLE_MAX.toNanos();
+            long settleEnd = System.nanoTime() + PATIENCE.toNanos();
             while (delivered.get() < sent && System.nanoTime() - settleEnd < 0) {
                 LockSupport.parkNanos(SEND_INTERVAL_NANOS);
             }
-            sender.drain(SETTLE_MAX);
+            sender.drain(PATIENCE);
         }
         faults.stream().limit(10).forEach(System.out::println);
         System.out.println(sent + " sent, " + handled + " handled, " + delivered + " reported as delivered, "
@@ -73,7 +74,7 @@ final class UpgradeLoad {
         return PeerLinkClient.builder()
                 .servers(List.of(servers))
                 .identity(Identity.generate(name))
-                .connectTimeout(SETTLE_MAX)
+                .connectTimeout(PATIENCE)
                 .build()
                 .connect();
     }

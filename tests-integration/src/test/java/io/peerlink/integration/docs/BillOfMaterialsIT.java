@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
+import io.peerlink.integration.support.Distribution;
 import java.io.IOException;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
@@ -19,9 +20,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import java.util.zip.ZipFile;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Checks that the distribution lists its libraries and their licences. */
+/** Checks that the distribution lists its libraries and their licences. The default build makes no SBOM. */
+@Tag("parallel")
 final class BillOfMaterialsIT {
     private static final Path DISTRIBUTION = Path.of("..", "bin", "target", "dist");
 
@@ -47,6 +50,7 @@ final class BillOfMaterialsIT {
     private static final Pattern ROW = Pattern.compile("(?m)^\\| `([^`]+)`.*" + LINK);
 
     private static Stream<JsonObject> components() throws IOException {
+        Distribution.requireReleaseArtifacts();
         JsonObject bill = JsonParser.parseString(Files.readString(DISTRIBUTION.resolve("SBOM.cdx.json")))
                 .getAsJsonObject();
         return StreamSupport.stream(bill.getAsJsonArray("components").spliterator(), false)
@@ -54,6 +58,7 @@ final class BillOfMaterialsIT {
     }
 
     @Test
+    @Tag("extended")
     void sbomListsExactlyTheShippedJars() throws IOException {
         Set<String> listed = components()
                 .map(component -> component.get("name").getAsString() + "-"
@@ -63,6 +68,7 @@ final class BillOfMaterialsIT {
     }
 
     @Test
+    @Tag("extended")
     void everyLicenceIsAllowed() throws IOException {
         assertThat(components())
                 .allSatisfy(component -> assertThat(licences(component))
@@ -70,7 +76,6 @@ final class BillOfMaterialsIT {
                         .anyMatch(LICENCES::contains));
     }
 
-    /** This test does not need the SBOM, so it also runs on quick builds. */
     @Test
     void everyJarComesWithTheTextOfItsLicence() throws IOException {
         Set<String> bare = new TreeSet<>();

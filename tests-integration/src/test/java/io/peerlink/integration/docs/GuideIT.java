@@ -11,6 +11,7 @@ import io.peerlink.integration.docs.GuidePage.StopServer;
 import io.peerlink.integration.support.ClusterPorts;
 import io.peerlink.integration.support.CommandResult;
 import io.peerlink.integration.support.Distribution;
+import io.peerlink.integration.support.RouterProcesses;
 import io.peerlink.integration.support.Tools;
 import io.peerlink.net.LocalPorts;
 import java.io.IOException;
@@ -34,6 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("parallel")
 @Tag("extended")
+@RouterProcesses(3)
 final class GuideIT {
     private static final String NAME = "peerlink-" + System.getProperty("peerlink.version");
     private static final int DEFAULT_BASE_PORT = 7400;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.peerlink.client.PeerLinkClient;
 import io.peerlink.client.identity.Identity;
+import io.peerlink.integration.support.RouterProcesses;
 import io.peerlink.integration.support.SdkFixture;
 import io.peerlink.integration.support.TestCluster;
 import java.util.HashMap;
@@ -42,6 +43,7 @@ final class PatternsIT extends SdkFixture {
     }
 
     @Test
+    @RouterProcesses(1)
     void eachJobRunsOnceAndTheDispatcherLearnsItsOutcome() {
         JobsExample.run(this::device, this::print);
 
@@ -59,6 +61,7 @@ final class PatternsIT extends SdkFixture {
     }
 
     @Test
+    @RouterProcesses(1)
     void eachRequestGetsItsReplyOrTheReason() {
         RequestExample.run(this::device, this::print);
 
@@ -72,6 +75,7 @@ final class PatternsIT extends SdkFixture {
     }
 
     @Test
+    @RouterProcesses(1)
     void theSecondDeviceFollowsTheChat() {
         ChatExample.run(this::device, this::print);
 

@@ -1,18 +1,20 @@
 package io.peerlink.integration.docs;
 
+import static io.peerlink.testing.Timeouts.LONG_PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.peerlink.integration.support.CommandResult;
 import io.peerlink.integration.support.Distribution;
+import io.peerlink.integration.support.RouterProcesses;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -20,9 +22,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** The release archives are complete. {@code tests-integration/acceptance/run} runs the programs and clients in them. */
 @Tag("parallel")
 @Tag("extended")
+@RouterProcesses(3)
 final class ReleaseArchiveIT {
-    /** {@code optimize} needs about a minute of CPU time, and other tests share the cores. */
-    private static final Duration TIMEOUT = Duration.ofMinutes(4);
 
     private static final String NAME = "peerlink-" + System.getProperty("peerlink.version");
     private static final Path FULL = Distribution.checkout().resolve("bin/target/" + NAME + ".tar.gz");
@@ -42,6 +43,11 @@ final class ReleaseArchiveIT {
 
     @TempDir
     private Path directory;
+
+    @BeforeAll
+    static void requireTheArchives() {
+        Distribution.requireReleaseArtifacts();
+    }
 
     @Test
     void itHasTheContractsAndNoDeadLinks() throws Exception {
@@ -123,7 +129,7 @@ final class ReleaseArchiveIT {
     }
 
     private String run(String... command) throws IOException, InterruptedException {
-        return CommandResult.run(new ProcessBuilder(command), directory, new byte[0], TIMEOUT)
+        return CommandResult.run(new ProcessBuilder(command), directory, new byte[0], LONG_PATIENCE)
                 .assertStatus(0)
                 .output();
     }

@@ -1,5 +1,6 @@
 package io.peerlink.integration.docs;
 
+import static io.peerlink.testing.Timeouts.LONG_PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -16,8 +17,6 @@ import org.awaitility.core.ConditionTimeoutException;
 
 /** A bash that runs one script at a time, and keeps its variables, functions and working directory between them. */
 final class Terminal implements AutoCloseable {
-    /** The slowest script installs and builds the example application, while other tests share the cores. */
-    private static final Duration TIMEOUT = Duration.ofMinutes(4);
 
     private final Process shell;
     private final Writer input;
@@ -78,7 +77,7 @@ final class Terminal implements AutoCloseable {
 
     private void waitUntil(Callable<Boolean> condition) throws IOException {
         try {
-            await().atMost(TIMEOUT).pollInterval(Duration.ofMillis(20)).until(condition);
+            await().atMost(LONG_PATIENCE).pollInterval(Duration.ofMillis(20)).until(condition);
         } catch (ConditionTimeoutException e) {
             throw new AssertionError(Files.readString(script) + "timed out after:\n" + Files.readString(output), e);
         }

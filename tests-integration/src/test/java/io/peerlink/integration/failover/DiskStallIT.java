@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.peerlink.cli.local.LocalRouter;
 import io.peerlink.integration.support.Distribution;
+import io.peerlink.integration.support.RouterProcesses;
 import io.peerlink.integration.support.SteadyLoad;
 import io.peerlink.integration.support.TestCluster;
 import io.peerlink.integration.torture.plant.Rules;
@@ -18,7 +19,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The leader's syncs hang without an error, as with a failed controller or an unreachable network disk. */
 @Tag("parallel")
-@Tag("long")
+@Tag("extended")
+@RouterProcesses(3)
 final class DiskStallIT {
     /** Holds the named pipes that simulate hung disks; see hung-disk.btm. */
     private static final Path DISKS = Distribution.scratch().resolve("hung-disks");

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.peerlink.cli.local.LocalRouter;
 import io.peerlink.client.admin.RouterInfo;
+import io.peerlink.integration.support.RouterProcesses;
 import io.peerlink.integration.support.SteadyLoad;
 import io.peerlink.integration.support.TestCluster;
 import io.peerlink.integration.support.TestPeer;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Leaders are killed, restarted and paused while clients exchange messages. A paused leader's connections stay open. */
 @Tag("parallel")
+@RouterProcesses(3)
 final class FailoverIT {
     @RegisterExtension
     static final TestCluster CLUSTER = TestCluster.ofThree();
@@ -45,7 +47,7 @@ final class FailoverIT {
     }
 
     @Test
-    @Tag("long")
+    @Tag("extended")
     void rollingRestartCausesNoClientErrors() {
         try (SteadyLoad load = SteadyLoad.start(CLUSTER, "rolling")) {
             List<LocalRouter> routers = CLUSTER.routers();
@@ -73,7 +75,6 @@ final class FailoverIT {
             load.awaitMore(50);
             load.finish();
             await("the resumed router becomes a follower")
-                    .atMost(TestCluster.PATIENCE)
                     .until(() -> CLUSTER.info(frozen).role() == RouterInfo.Role.FOLLOWER);
             assertThat(CLUSTER.leader().id()).isNotEqualTo(frozen.id());
         }
@@ -82,7 +83,7 @@ final class FailoverIT {
 
     /** Ratis abandons an election permanently if it cannot write the vote, for example on a temporarily full disk. */
     @Test
-    @Tag("long")
+    @Tag("extended")
     void failedVoteWritesOnlyDelayTheElection() throws IOException {
         LocalRouter frozen = CLUSTER.leader();
         List<LocalRouter> others =
@@ -93,7 +94,6 @@ final class FailoverIT {
         CLUSTER.pause(frozen);
         for (LocalRouter other : others) {
             await("the vote of " + other.id() + " cannot be written")
-                    .atMost(TestCluster.PATIENCE)
                     .until(() -> Files.readString(other.log()).contains("Failed, state=RUNNING"));
         }
         for (LocalRouter other : others) {

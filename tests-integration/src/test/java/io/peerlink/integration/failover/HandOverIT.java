@@ -10,6 +10,7 @@ import io.peerlink.client.PeerLinkClient;
 import io.peerlink.client.identity.Identity;
 import io.peerlink.integration.support.CommandResult;
 import io.peerlink.integration.support.Distribution;
+import io.peerlink.integration.support.RouterProcesses;
 import io.peerlink.integration.support.TestCluster;
 import io.peerlink.integration.support.web.EventReader;
 import io.peerlink.integration.support.web.RawHttp;
@@ -37,8 +38,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("parallel")
 @Tag("extended")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@RouterProcesses(2)
 final class HandOverIT {
-    private static final Duration PATIENCE = TestCluster.PATIENCE;
     private static final int SLOTS = 6;
 
     @RegisterExtension
@@ -76,10 +77,9 @@ final class HandOverIT {
                         .build())
                 .toList();
         try {
-            await().atMost(PATIENCE)
-                    .untilAsserted(() -> assertThat(clients)
-                            .filteredOn(client -> client.state() == ConnectionState.ATTACHED)
-                            .hasSize(2 * SLOTS));
+            await().untilAsserted(() -> assertThat(clients)
+                    .filteredOn(client -> client.state() == ConnectionState.ATTACHED)
+                    .hasSize(2 * SLOTS));
             ProcessBuilder send = new ProcessBuilder(
                     Distribution.home().resolve("bin/peerlink").toString(),
                     "--servers=" + String.join(",", CLUSTER.servers()),
@@ -117,8 +117,7 @@ final class HandOverIT {
             session.expect("attached");
             assertThat(events.next("text")).isEqualTo("unread");
             assertThat(signals.next("type")).isEqualTo("watching");
-            await().atMost(PATIENCE)
-                    .until(() -> ida.get("/v1/queues/idle").text("workers").equals("1"));
+            await().until(() -> ida.get("/v1/queues/idle").text("workers").equals("1"));
             List<CompletableFuture<Boolean>> streams =
                     List.of(later(() -> awaitEnd(events)), later(() -> awaitEnd(signals)));
 
@@ -160,8 +159,7 @@ final class HandOverIT {
         WebClient eve = bob.register("eve");
         CompletableFuture<WebResponse> delivered =
                 later(() -> ann.post("/v1/conversations/bob/messages?wait=delivered&timeout=55s", "one"));
-        await().atMost(PATIENCE)
-                .until(() -> bob.get("/v1/inbox").objects("items").size() == 1);
+        await().until(() -> bob.get("/v1/inbox").objects("items").size() == 1);
         CompletableFuture<WebResponse> answered =
                 later(() -> ann.post("/v1/conversations/bob/requests?timeout=55s", "two"));
         CompletableFuture<WebResponse> undelivered =
@@ -171,12 +169,11 @@ final class HandOverIT {
         try (RawHttp upload = new RawHttp(listener)) {
             upload.write("POST /v1/conversations/eve/messages HTTP/1.1\nHost: localhost\nAuthorization: Bearer "
                     + ann.token() + "\nContent-Length: 4\n\nfi");
-            await().atMost(PATIENCE)
-                    .until(() -> bob.get("/v1/inbox").objects("items").size() == 2
-                            && eve.get("/v1/inbox").objects("items").size() == 2);
+            await().until(() -> bob.get("/v1/inbox").objects("items").size() == 2
+                    && eve.get("/v1/inbox").objects("items").size() == 2);
 
             ProcessHandle.of(listener.pid()).orElseThrow().destroy();
-            await().atMost(PATIENCE).until(() -> refusesConnections(listener));
+            await().until(() -> refusesConnections(listener));
             bob.take();
             bob.post("/v1/conversations/ann/messages?in_reply_to=ann~bob/2", "reply")
                     .expect(201);

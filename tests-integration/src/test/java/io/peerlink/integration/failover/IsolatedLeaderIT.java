@@ -7,6 +7,7 @@ import io.peerlink.cli.local.LocalRouter;
 import io.peerlink.client.HistoryPage;
 import io.peerlink.client.MessageId;
 import io.peerlink.client.admin.RouterInfo;
+import io.peerlink.integration.support.RouterProcesses;
 import io.peerlink.integration.support.TestCluster;
 import io.peerlink.integration.support.TestPeer;
 import java.time.Duration;
@@ -18,7 +19,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** An isolated leader must assume that the others have elected a new leader and acknowledged further messages. */
-@Tag("long")
+@Tag("extended")
+@RouterProcesses(3)
 final class IsolatedLeaderIT {
     private static final int PAGE = 10;
     /** Longer than the delay of a client's confirmations. */
@@ -45,15 +47,11 @@ final class IsolatedLeaderIT {
             CLUSTER.pause(followers.get(1));
 
             CompletableFuture<HistoryPage> unproven = history(alice, known);
-            await("the leader steps down")
-                    .atMost(TestCluster.PATIENCE)
-                    .until(() -> CLUSTER.info(leader).role() != RouterInfo.Role.LEADER);
+            await("the leader steps down").until(() -> CLUSTER.info(leader).role() != RouterInfo.Role.LEADER);
             assertThat(unproven)
                     .as("a query whose leadership check cannot succeed")
                     .isNotDone();
-            await("clients look for another leader")
-                    .atMost(TestCluster.PATIENCE)
-                    .until(() -> alice.losses() > 0 && bob.losses() > 0);
+            await("clients look for another leader").until(() -> alice.losses() > 0 && bob.losses() > 0);
 
             followers.forEach(CLUSTER::resume);
             assertThat(unproven.join().messages()).hasSize(1);

@@ -3,6 +3,7 @@ package io.peerlink.integration.failover;
 import static org.awaitility.Awaitility.await;
 
 import io.peerlink.cli.local.LocalRouter;
+import io.peerlink.integration.support.RouterProcesses;
 import io.peerlink.integration.support.SteadyLoad;
 import io.peerlink.integration.support.TestCluster;
 import java.time.Duration;
@@ -13,7 +14,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** A leader whose process has exited is replaced immediately, without the election timeout that a paused leader needs. */
 @Tag("parallel")
-@Tag("long")
+@Tag("extended")
+@RouterProcesses(3)
 final class LeaderExitIT {
     private static final Duration SILENCE = Duration.ofSeconds(50);
     private static final int STARTS_MAX = 5;

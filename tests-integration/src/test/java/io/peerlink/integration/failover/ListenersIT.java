@@ -1,5 +1,6 @@
 package io.peerlink.integration.failover;
 
+import static io.peerlink.testing.Timeouts.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -10,6 +11,7 @@ import io.peerlink.client.admin.RouterInfo.RouterAddress;
 import io.peerlink.integration.storage.CheckpointIT;
 import io.peerlink.integration.support.DeliveryLedger;
 import io.peerlink.integration.support.FileSearch;
+import io.peerlink.integration.support.RouterProcesses;
 import io.peerlink.integration.support.Scrape;
 import io.peerlink.integration.support.SteadyLoad;
 import io.peerlink.integration.support.TestCluster;
@@ -29,9 +31,9 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Listeners serve clients and count for purges, but never for a majority. */
 @Tag("parallel")
-@Tag("long")
+@Tag("extended")
+@RouterProcesses(7)
 final class ListenersIT {
-    private static final Duration PATIENCE = TestCluster.PATIENCE;
 
     @RegisterExtension
     static final TestCluster CLUSTER = TestCluster.ofThree()
@@ -65,7 +67,6 @@ final class ListenersIT {
 
     private static void awaitReadiness(LocalRouter router, int status) {
         await(router.id() + " answers " + status)
-                .atMost(PATIENCE)
                 .ignoreExceptions()
                 .until(() -> Scrape.get(router, "/readyz").statusCode() == status);
     }
@@ -109,10 +110,8 @@ final class ListenersIT {
 
         assertThat(calls).extracting(call -> call.join().status()).isSubsetOf(503, 504);
         survivors.forEach(router -> awaitReadiness(router, 503));
-        await().atMost(PATIENCE)
-                .untilAsserted(() -> assertThat(survivors)
-                        .allSatisfy(router ->
-                                assertThat(CLUSTER.info(router).leader()).isEmpty()));
+        await().untilAsserted(() -> assertThat(survivors)
+                .allSatisfy(router -> assertThat(CLUSTER.info(router).leader()).isEmpty()));
         assertThat(listeners()).extracting(ListenersIT::roleOf).containsOnly("listener");
     }
 
@@ -126,14 +125,13 @@ final class ListenersIT {
         CLUSTER.kill(absent);
 
         web.put(erasure, "{'now':true}").expect(202);
-        await().atMost(PATIENCE)
-                .untilAsserted(() -> assertThat(web.get(erasure).json().get("waiting_for"))
-                        .hasToString("[\"" + absent.id() + "\"]"));
+        await().untilAsserted(() ->
+                assertThat(web.get(erasure).json().get("waiting_for")).hasToString("[\"" + absent.id() + "\"]"));
         assertThat(web.get(erasure).text("state")).isEqualTo("DELETED");
         assertThat(FileSearch.containing(absent.data(), secret)).isNotEmpty();
 
         CLUSTER.start(absent);
-        await().atMost(PATIENCE).until(() -> web.get(erasure).text("state").equals("PURGED"));
+        await().until(() -> web.get(erasure).text("state").equals("PURGED"));
         assertThat(FileSearch.containing(CLUSTER.directory(), secret)).isEmpty();
     }
 
@@ -150,7 +148,7 @@ final class ListenersIT {
 
             CLUSTER.resume(follower);
             listeners().forEach(CLUSTER::resume);
-            await().atMost(PATIENCE).until(() -> sessionsOnVoters() == 0);
+            await().until(() -> sessionsOnVoters() == 0);
             peer.sent("frozen-filler");
             assertThat(peer.troubles()).isEmpty();
         }
@@ -161,7 +159,7 @@ final class ListenersIT {
     private static void purgeLog(LocalRouter leader, String name) {
         long index = CLUSTER.info(leader).log().committed();
         WebClient filler = WebClient.of(leader).register(name);
-        await().atMost(PATIENCE).pollInterval(Duration.ofMillis(10)).until(() -> {
+        await().pollInterval(Duration.ofMillis(10)).until(() -> {
             filler.send(name, "x".repeat(30_000)).expect(201);
             return CheckpointIT.firstLogIndex(leader) > index;
         });
@@ -169,7 +167,7 @@ final class ListenersIT {
 
     private static void join(LocalRouter router) {
         router.join();
-        await().atMost(PATIENCE).until(() -> CLUSTER.find(router).isPresent());
+        await().until(() -> CLUSTER.find(router).isPresent());
     }
 
     @Test

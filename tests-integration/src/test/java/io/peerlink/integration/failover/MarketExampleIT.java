@@ -1,5 +1,6 @@
 package io.peerlink.integration.failover;
 
+import static io.peerlink.testing.Timeouts.LONG_PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -7,6 +8,7 @@ import io.peerlink.cli.local.LocalRouter;
 import io.peerlink.integration.support.CommandResult;
 import io.peerlink.integration.support.Distribution;
 import io.peerlink.integration.support.NodeTests;
+import io.peerlink.integration.support.RouterProcesses;
 import io.peerlink.integration.support.SecretFiles;
 import io.peerlink.integration.support.TestCluster;
 import io.peerlink.integration.support.Tools;
@@ -23,7 +25,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The marketplace in {@code client/js/example}, started with its own command from a copy of the distribution's clients. */
-@Tag("long")
+@Tag("extended")
+@RouterProcesses(1)
 final class MarketExampleIT {
     private static final Path EXAMPLE = Distribution.checkout().resolve("client/js/example");
     private static final Path SECRET_FILE = SecretFiles.create();
@@ -46,7 +49,7 @@ final class MarketExampleIT {
         Path output = directory.resolve("output");
         Process market = start(output);
         try {
-            await().atMost(Duration.ofMinutes(3))
+            await().atMost(LONG_PATIENCE)
                     .until(() -> !market.isAlive() || Files.readString(output).contains(ADDRESS));
             assertThat(market.isAlive())
                     .as("the example runs:%n%s", Files.readString(output))

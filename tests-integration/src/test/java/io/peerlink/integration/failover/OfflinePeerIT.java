@@ -1,5 +1,6 @@
 package io.peerlink.integration.failover;
 
+import static io.peerlink.testing.Timeouts.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
@@ -14,9 +15,9 @@ import io.peerlink.client.PeerLinkException;
 import io.peerlink.client.Receipt;
 import io.peerlink.client.identity.Identity;
 import io.peerlink.integration.support.DeliveryLedger;
+import io.peerlink.integration.support.RouterProcesses;
 import io.peerlink.integration.support.TestCluster;
 import io.peerlink.integration.support.TestPeer;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -28,9 +29,9 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * A peer that was offline, joined or left around a failover receives exactly its messages. A client with the wrong key receives nothing.
  */
 @Tag("parallel")
-@Tag("long")
+@Tag("extended")
+@RouterProcesses(1)
 final class OfflinePeerIT {
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
 
     @RegisterExtension
     static final TestCluster CLUSTER = TestCluster.ofThree();
@@ -61,10 +62,9 @@ final class OfflinePeerIT {
                             .count())
                     .isEqualTo(sent.size());
             recipient.reconnect();
-            await().atMost(PATIENCE).until(() -> recipient.messages().size() >= sent.size());
+            await().until(() -> recipient.messages().size() >= sent.size());
             assertThat(recipient.messages()).isEqualTo(sent);
-            sent.forEach(id -> await().atMost(PATIENCE)
-                    .until(() -> sender.hasReceipt(Receipt.Kind.DELIVERED, recipient.name(), id)));
+            sent.forEach(id -> await().until(() -> sender.hasReceipt(Receipt.Kind.DELIVERED, recipient.name(), id)));
             assertThat(sender.troubles()).isEmpty();
         }
     }
@@ -77,13 +77,13 @@ final class OfflinePeerIT {
             MessageId sent = sender.sent("away-recipient");
             sender.leave();
             recipient.reconnect();
-            await().atMost(PATIENCE).until(() -> recipient.messages().contains(sent));
+            await().until(() -> recipient.messages().contains(sent));
             recipient.client().markRead(sent).join();
             assertThat(recipient.client().drain(PATIENCE)).isTrue();
             failOver();
             sender.reconnect();
-            await().atMost(PATIENCE).until(() -> sender.hasReceipt(Receipt.Kind.DELIVERED, recipient.name(), sent));
-            await().atMost(PATIENCE).until(() -> sender.hasReceipt(Receipt.Kind.READ, recipient.name(), sent));
+            await().until(() -> sender.hasReceipt(Receipt.Kind.DELIVERED, recipient.name(), sent));
+            await().until(() -> sender.hasReceipt(Receipt.Kind.READ, recipient.name(), sent));
             assertThat(sender.client().status(sent).join().recipients())
                     .singleElement()
                     .satisfies(line -> assertThat(line.state()).isEqualTo(MessageStatus.State.READ));
@@ -100,7 +100,7 @@ final class OfflinePeerIT {
             stays.client().joinGroup("member-team").join();
             leaves.client().joinGroup("member-team").join();
             MessageId first = founder.sent("member-team");
-            await().atMost(PATIENCE).until(() -> leaves.messages().contains(first));
+            await().until(() -> leaves.messages().contains(first));
             stays.leave();
             failOver();
             joins.client().joinGroup("member-team").join();
@@ -110,9 +110,9 @@ final class OfflinePeerIT {
             leaves.client().joinGroup("member-team").join();
             stays.reconnect();
             MessageId third = founder.sent("member-team");
-            await().atMost(PATIENCE).until(() -> stays.messages().contains(third));
-            await().atMost(PATIENCE).until(() -> leaves.messages().contains(third));
-            await().atMost(PATIENCE).until(() -> joins.messages().contains(third));
+            await().until(() -> stays.messages().contains(third));
+            await().until(() -> leaves.messages().contains(third));
+            await().until(() -> joins.messages().contains(third));
             assertThat(stays.messages()).containsExactly(first, second, third);
             assertThat(leaves.messages()).containsExactly(first, third);
             assertThat(joins.messages()).containsExactly(second, third);
@@ -142,7 +142,7 @@ final class OfflinePeerIT {
                     .as("still waiting for the owner")
                     .isEqualTo(1);
             owner.reconnect();
-            await().atMost(PATIENCE).until(() -> friend.hasReceipt(Receipt.Kind.DELIVERED, "key-owner", waiting));
+            await().until(() -> friend.hasReceipt(Receipt.Kind.DELIVERED, "key-owner", waiting));
             assertThat(owner.messages()).containsExactly(waiting);
         }
     }

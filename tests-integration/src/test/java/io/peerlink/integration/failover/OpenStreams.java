@@ -1,11 +1,11 @@
 package io.peerlink.integration.failover;
 
+import static io.peerlink.testing.Timeouts.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.peerlink.cli.local.LocalRouter;
 import io.peerlink.integration.support.DeliveryLedger;
-import io.peerlink.integration.support.TestCluster;
 import io.peerlink.integration.support.TestPeer;
 import io.peerlink.integration.support.web.EventReader;
 import io.peerlink.integration.support.web.WebClient;
@@ -47,7 +47,7 @@ final class OpenStreams implements AutoCloseable {
         assertThat(poll.join().expect(200).column("items", "text")).containsExactly("0");
 
         web.send(sdk.name(), "0").expect(201);
-        await().atMost(TestCluster.PATIENCE).until(() -> sdk.messages().size() == 1);
+        await().atMost(PATIENCE).until(() -> sdk.messages().size() == 1);
         assertThat(sdk.losses()).as("disconnections of " + sdk.name()).isZero();
         assertThat(sdk.troubles()).isEmpty();
 

@@ -1,5 +1,6 @@
 package io.peerlink.integration.failover;
 
+import static io.peerlink.testing.Timeouts.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -9,6 +10,7 @@ import io.peerlink.client.admin.ClusterAdmin;
 import io.peerlink.client.identity.Identity;
 import io.peerlink.integration.support.Frames;
 import io.peerlink.integration.support.RawSession;
+import io.peerlink.integration.support.RouterProcesses;
 import io.peerlink.integration.support.Scrape;
 import io.peerlink.integration.support.TestCluster;
 import io.peerlink.integration.support.web.EventReader;
@@ -34,8 +36,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** Every router serves its own clients, keeps them through leader changes, and sends them away when it is stale or stops. */
 @Tag("parallel")
 @Tag("extended")
+@RouterProcesses(3)
 final class ServingRoutersIT {
-    private static final Duration PATIENCE = TestCluster.PATIENCE;
     private static final Executor OWN_THREAD = task -> new Thread(task).start();
 
     @RegisterExtension
@@ -65,7 +67,6 @@ final class ServingRoutersIT {
     }
 
     @Test
-    @Tag("long")
     void killingTheLeaderEndsNoStreamOnTheOthers() throws IOException {
         assertSeamless("leader", List.of(first, second), () -> {
             CLUSTER.kill(leader);
@@ -74,7 +75,6 @@ final class ServingRoutersIT {
     }
 
     @Test
-    @Tag("long")
     void killingAFollowerEndsNoStreamOnTheOthers() throws IOException {
         assertSeamless("follower", List.of(leader, second), () -> CLUSTER.kill(first));
     }
@@ -115,7 +115,6 @@ final class ServingRoutersIT {
     }
 
     @Test
-    @Tag("long")
     void anIsolatedFollowerAnswersNoQueryFailsReadinessAndSendsItsSessionsAway() {
         WebClient ida = WebClient.of(first).register("ida");
         String history = "/v1/conversations/ida/messages";
@@ -131,7 +130,7 @@ final class ServingRoutersIT {
             CompletableFuture<WebResponse> query = ida.getLater(history);
             assertThat(session.next().hasGoingAway()).isTrue();
             session.awaitEnd();
-            await().atMost(PATIENCE).until(() -> Scrape.get(first, "/readyz").statusCode() == 503);
+            await().until(() -> Scrape.get(first, "/readyz").statusCode() == 503);
             query.join().expect(503);
         }
 
@@ -163,7 +162,7 @@ final class ServingRoutersIT {
             revoked.send("rolf", "late").expect(401);
             revoked.get("/v1/inbox").expect(401);
             assertThat(events.next("type", "code")).isEqualTo("error BAD_TOKEN");
-            await().atMost(PATIENCE).until(() -> socket.next().has("closed"));
+            await().until(() -> socket.next().has("closed"));
         }
         assertThat(owner.get("/v1/conversations/rolf/messages").column("messages", "text"))
                 .containsExactly("unconfirmed");
@@ -183,9 +182,8 @@ final class ServingRoutersIT {
                     .allSatisfy(router -> assertThat(countGroups(router, token)).isOne());
 
             session.complete().awaitEnd();
-            await().atMost(PATIENCE)
-                    .untilAsserted(() -> assertThatThrownBy(() -> countGroups(second, token))
-                            .hasMessageContaining("UNAUTHENTICATED"));
+            await().untilAsserted(() ->
+                    assertThatThrownBy(() -> countGroups(second, token)).hasMessageContaining("UNAUTHENTICATED"));
         }
     }
 
@@ -212,8 +210,7 @@ final class ServingRoutersIT {
             try (EventReader others = pete.signals("?presence=pam")) {
                 assertThat(signals.next("peer", "state")).isEqualTo("pete ONLINE");
                 // Typing goes only to routers on which the recipient is known to be online.
-                await().atMost(PATIENCE)
-                        .until(() -> others.next("peer", "state").equals("pam ONLINE"));
+                await().until(() -> others.next("peer", "state").equals("pam ONLINE"));
                 pete.post("/v1/conversations/pam/typing", "").expect(204);
                 assertThat(signals.next("type", "peer")).isEqualTo("typing pete");
             }
@@ -221,14 +218,13 @@ final class ServingRoutersIT {
     }
 
     @Test
-    @Tag("long")
     void thePeersOfAKilledRouterGoOffline() throws IOException {
         try (WebSocketClient socket = WebClient.of(second).register("otto").attach("otto");
                 EventReader signals = WebClient.of(first).register("olga").signals("?presence=otto")) {
             socket.expect("attached");
-            await().atMost(PATIENCE).until(() -> signals.next("state").equals("ONLINE"));
+            await().until(() -> signals.next("state").equals("ONLINE"));
             CLUSTER.kill(second);
-            await().atMost(PATIENCE).until(() -> signals.next("state").equals("OFFLINE"));
+            await().until(() -> signals.next("state").equals("OFFLINE"));
         }
     }
 
@@ -256,7 +252,6 @@ final class ServingRoutersIT {
     }
 
     @Test
-    @Tag("long")
     void aStoppingRouterEndsItsSessionsGraduallyAndEndsAnEventStream() throws IOException {
         WebClient web = WebClient.of(first);
         List<WebSocketClient> sockets = new ArrayList<>();

@@ -3,6 +3,7 @@ package io.peerlink.integration.failover;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.peerlink.cli.local.LocalRouter;
+import io.peerlink.integration.support.RouterProcesses;
 import io.peerlink.integration.support.TestCluster;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -11,7 +12,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** An unresponsive leader is replaced after one election timeout. Ratis alone needs up to two. */
-@Tag("long")
+@Tag("extended")
+@RouterProcesses(1)
 final class SilentLeaderIT {
     /** Repeat the test, because Ratis' own timer sometimes fires at the right moment by chance. */
     private static final int TRIES = 5;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.SoftAssertions.assertSoftly;
 
 import io.peerlink.cli.local.LocalRouter;
+import io.peerlink.integration.support.RouterProcesses;
 import io.peerlink.integration.support.TestCluster;
 import io.peerlink.integration.support.TestIssuer;
 import io.peerlink.integration.support.web.WebClient;
@@ -22,7 +23,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * leader, so it must not refuse them with a final error.
  */
 @Tag("parallel")
-@Tag("long")
+@Tag("extended")
+@RouterProcesses(3)
 final class StaleRefusalIT {
     private static final TestIssuer ISSUER = new TestIssuer("app");
 

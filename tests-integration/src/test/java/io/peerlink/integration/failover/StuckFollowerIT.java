@@ -3,6 +3,7 @@ package io.peerlink.integration.failover;
 import static org.awaitility.Awaitility.await;
 
 import io.peerlink.cli.local.LocalRouter;
+import io.peerlink.integration.support.RouterProcesses;
 import io.peerlink.integration.support.SteadyLoad;
 import io.peerlink.integration.support.TestCluster;
 import java.io.IOException;
@@ -21,7 +22,8 @@ import org.junit.jupiter.api.io.TempDir;
  * keep sending entries that the follower rejects.
  */
 @Tag("parallel")
-@Tag("long")
+@Tag("extended")
+@RouterProcesses(3)
 final class StuckFollowerIT {
     /** The wait ends before the next tick, so only Ratis' heartbeats can repair the follower. */
     private static final Duration BEFORE_THE_NEXT_TICK = Duration.ofSeconds(20);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.peerlink.cli.local.LocalRouter;
 import io.peerlink.integration.support.NodeTests;
+import io.peerlink.integration.support.RouterProcesses;
 import io.peerlink.integration.support.TestCluster;
 import io.peerlink.integration.support.Tools;
 import java.io.IOException;
@@ -17,7 +18,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The JavaScript client's timeline on several devices. The tests are in {@code tests-integration/js}. */
-@Tag("long")
+@Tag("extended")
+@RouterProcesses(1)
 final class TimelineIT {
     @RegisterExtension
     static final TestCluster CLUSTER = TestCluster.ofThree()

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.peerlink.cli.local.LocalRouter;
 import io.peerlink.client.admin.ClusterAdmin;
+import io.peerlink.integration.support.RouterProcesses;
 import io.peerlink.integration.support.TestCluster;
 import java.time.Duration;
 import java.util.List;
@@ -14,7 +15,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** A leader transfers its leadership to the follower that has been in sync the longest, not to one that has just restarted. */
-@Tag("long")
+@Tag("extended")
+@RouterProcesses(3)
 final class TransferTargetIT {
     /** The leader ticks once per second. */
     private static final long TICKS = 2;
@@ -72,14 +74,11 @@ final class TransferTargetIT {
     /** Gives the leader time to notice the stopped follower, however fast it restarts. */
     private static void awaitTicks(LocalRouter leader) {
         long before = CLUSTER.info(leader).log().committed();
-        await("the leader's clock ticks")
-                .atMost(TestCluster.PATIENCE)
-                .until(() -> CLUSTER.info(leader).log().committed() >= before + TICKS);
+        await("the leader's clock ticks").until(() -> CLUSTER.info(leader).log().committed() >= before + TICKS);
     }
 
     private static void awaitCatchUp(LocalRouter router, LocalRouter leader) {
         await(router.id() + " has applied what the leader has")
-                .atMost(TestCluster.PATIENCE)
                 .until(() -> CLUSTER.info(router).log().applied()
                         >= CLUSTER.info(leader).log().committed());
     }

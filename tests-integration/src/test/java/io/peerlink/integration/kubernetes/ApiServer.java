@@ -1,5 +1,6 @@
 package io.peerlink.integration.kubernetes;
 
+import static io.peerlink.testing.Timeouts.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -8,7 +9,6 @@ import com.google.gson.JsonParser;
 import io.grpc.util.AdvancedTlsX509TrustManager;
 import io.peerlink.cli.tls.ClusterCertificates;
 import io.peerlink.integration.support.CommandResult;
-import io.peerlink.integration.support.TestCluster;
 import io.peerlink.integration.support.Tools;
 import io.peerlink.net.LocalPorts;
 import java.io.IOException;
@@ -79,7 +79,7 @@ final class ApiServer implements AutoCloseable {
                 users: [{name: admin, user: {token: "%s"}}]
                 """.formatted(port, tls.resolve("ca.pem"), token));
         await("kube-apiserver is ready")
-                .atMost(TestCluster.PATIENCE)
+                .atMost(PATIENCE)
                 .pollInterval(Duration.ofMillis(500))
                 .until(() -> kubectl("", "get", "--raw", "/readyz").status() == 0);
         launch(
@@ -154,7 +154,7 @@ final class ApiServer implements AutoCloseable {
         return http.send(
                 HttpRequest.newBuilder(URI.create(
                                 "https://127.0.0.1:%d/%s/v1/namespaces/apps/%s".formatted(port, group, path)))
-                        .timeout(TestCluster.PATIENCE)
+                        .timeout(PATIENCE)
                         .header("Authorization", "Bearer " + token)
                         .header(
                                 "Content-Type",
@@ -166,7 +166,7 @@ final class ApiServer implements AutoCloseable {
 
     /** Waits until the controller has taken its first step for the latest change of each StatefulSet. */
     void awaitController() {
-        await().atMost(TestCluster.PATIENCE).untilAsserted(() -> {
+        await().atMost(PATIENCE).untilAsserted(() -> {
             for (JsonObject set : Pod.objects(get("statefulsets"), "items")) {
                 assertThat(set.getAsJsonObject("status").get("observedGeneration"))
                         .isEqualTo(set.getAsJsonObject("metadata").get("generation"));

@@ -6,8 +6,8 @@ import static org.awaitility.Awaitility.await;
 import com.google.gson.JsonParser;
 import io.peerlink.integration.support.CommandResult;
 import io.peerlink.integration.support.Distribution;
+import io.peerlink.integration.support.RouterProcesses;
 import io.peerlink.integration.support.ShellProcess;
-import io.peerlink.integration.support.TestCluster;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -19,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Installs the chart on a real API server, and runs three routers from the objects that it stores. */
 @Tag("parallel")
 @Tag("long")
+@RouterProcesses(3)
 final class HelmChartIT {
     private static final List<String> PODS = List.of("chat-peerlink-0", "chat-peerlink-1", "chat-peerlink-2");
 
@@ -75,7 +76,7 @@ final class HelmChartIT {
         Chart.upgrade(directory, "--no-hooks", "--set", values).assertStatus(0);
         api.awaitController();
         api.change("DELETE", "pods", "{}");
-        await().atMost(TestCluster.PATIENCE).until(() -> api.pods().size() == PODS.size());
+        await().until(() -> api.pods().size() == PODS.size());
     }
 
     private void install(ApiServer api) throws Exception {
@@ -118,8 +119,7 @@ final class HelmChartIT {
         pods.kill(pod);
         Files.move(pods.volume(pod, "data"), directory.resolve("lost"));
         pods.start(pod);
-        await().atMost(TestCluster.PATIENCE)
-                .untilAsserted(() -> assertThat(pods.log(pod)).contains("peerlink cluster replace " + pod));
+        await().untilAsserted(() -> assertThat(pods.log(pod)).contains("peerlink cluster replace " + pod));
         assertThat(pods.passes(pod, "livenessProbe")).isTrue();
         assertThat(pods.passes(pod, "readinessProbe")).isFalse();
         peerlink("cluster", "replace", pod, "--operator", "ann");
@@ -133,10 +133,9 @@ final class HelmChartIT {
     }
 
     private void awaitProbe(String pod, String probe) {
-        await().atMost(TestCluster.PATIENCE)
-                .untilAsserted(() -> assertThat(pods.passes(pod, probe))
-                        .as("%s of %s:%n%s", probe, pod, pods.log(pod))
-                        .isTrue());
+        await().untilAsserted(() -> assertThat(pods.passes(pod, probe))
+                .as("%s of %s:%n%s", probe, pod, pods.log(pod))
+                .isTrue());
     }
 
     private String peerlink(String... arguments) throws Exception {

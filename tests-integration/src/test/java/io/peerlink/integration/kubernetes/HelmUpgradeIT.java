@@ -6,7 +6,6 @@ import static org.awaitility.Awaitility.await;
 import com.google.gson.JsonObject;
 import io.peerlink.integration.support.CommandResult;
 import io.peerlink.integration.support.Distribution;
-import io.peerlink.integration.support.TestCluster;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
@@ -60,7 +59,7 @@ final class HelmUpgradeIT {
     void uninstall() throws Exception {
         kubelet.stop();
         Chart.helm(directory, List.of("uninstall", "chat")).assertStatus(0);
-        await().atMost(TestCluster.PATIENCE).until(() -> {
+        await().until(() -> {
             api.change("DELETE", "pods", "{gracePeriodSeconds: 0}");
             return api.pods().isEmpty()
                     && Pod.objects(api.get("controllerrevisions"), "items").isEmpty();
@@ -244,7 +243,7 @@ final class HelmUpgradeIT {
 
     private static void awaitRollout() {
         api.awaitController();
-        await().atMost(TestCluster.PATIENCE).untilAsserted(() -> {
+        await().untilAsserted(() -> {
             for (JsonObject set : Pod.objects(api.get("statefulsets"), "items")) {
                 for (String count : List.of("replicas", "updatedReplicas", "availableReplicas")) {
                     assertThat(set.getAsJsonObject("status").get(count))

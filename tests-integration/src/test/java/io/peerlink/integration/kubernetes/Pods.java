@@ -1,6 +1,7 @@
 package io.peerlink.integration.kubernetes;
 
 import static io.peerlink.integration.kubernetes.Pod.objects;
+import static io.peerlink.testing.Timeouts.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonElement;
@@ -81,7 +82,7 @@ final class Pods implements AutoCloseable {
     int exec(Pod pod, List<String> command) throws IOException, InterruptedException {
         Process process = prepare(pod, command).start();
         try {
-            assertThat(process.waitFor(1, TimeUnit.MINUTES))
+            assertThat(process.waitFor(PATIENCE.toSeconds(), TimeUnit.SECONDS))
                     .as("%s ends", command)
                     .isTrue();
             return process.exitValue();

@@ -1,5 +1,6 @@
 package io.peerlink.integration.membership;
 
+import static io.peerlink.testing.Timeouts.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -8,6 +9,7 @@ import io.peerlink.client.OutgoingMessage;
 import io.peerlink.client.admin.ClusterAdmin;
 import io.peerlink.client.admin.RouterInfo.RouterAddress;
 import io.peerlink.integration.support.Incompressible;
+import io.peerlink.integration.support.RouterProcesses;
 import io.peerlink.integration.support.SteadyLoad;
 import io.peerlink.integration.support.TestCluster;
 import io.peerlink.integration.support.TestPeer;
@@ -27,7 +29,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * A router is replaced under steady load, over a link on which the checkpoint transfer outlasts the retained log. The class
  * runs alone, because it expects a lag of less than a second.
  */
-@Tag("long")
+@Tag("extended")
+@RouterProcesses(3)
 final class CatchUpIT {
     private static final int BODY_BYTES = 250_000;
     private static final int BODIES = 100;
@@ -67,7 +70,6 @@ final class CatchUpIT {
                                 + "\npeerlink.bind-host = \"127.0.0.1\"\n");
                 replacement.join();
                 await("the replacement answers and a checkpoint holds all bodies")
-                        .atMost(TestCluster.PATIENCE)
                         .until(() -> CLUSTER.find(replacement).isPresent()
                                 && CLUSTER.info(leader).log().checkpoint() >= filled);
                 Future<?> bulk = timer.scheduleAtFixedRate(
@@ -78,12 +80,11 @@ final class CatchUpIT {
                         LOAD_PERIOD_MS,
                         TimeUnit.MILLISECONDS);
 
-                new ClusterAdmin(CLUSTER.servers(), TestCluster.PATIENCE)
+                new ClusterAdmin(CLUSTER.servers(), PATIENCE)
                         .replace(
                                 lost.id(),
                                 new RouterAddress(replacement.id(), replacement.clientAddress(), link.address()));
                 await("the replacement keeps up with the load")
-                        .atMost(TestCluster.PATIENCE)
                         .until(() -> CLUSTER.info(leader).log().committed()
                                         - CLUSTER.info(replacement).log().applied()
                                 < 50);

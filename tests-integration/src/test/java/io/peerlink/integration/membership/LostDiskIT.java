@@ -1,5 +1,6 @@
 package io.peerlink.integration.membership;
 
+import static io.peerlink.testing.Timeouts.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -7,8 +8,10 @@ import io.peerlink.cli.local.LocalCluster;
 import io.peerlink.cli.local.LocalRouter;
 import io.peerlink.client.admin.ClusterAdmin;
 import io.peerlink.client.admin.RouterInfo.RouterAddress;
+import io.peerlink.integration.support.Clusters;
 import io.peerlink.integration.support.CommandResult;
 import io.peerlink.integration.support.Distribution;
+import io.peerlink.integration.support.RouterProcesses;
 import io.peerlink.integration.support.Scrape;
 import io.peerlink.integration.support.ShellProcess;
 import io.peerlink.integration.support.SteadyLoad;
@@ -28,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Replaces routers under their own ids, with {@code join-when-empty}. */
 @Tag("parallel")
 @Tag("extended")
+@RouterProcesses(6)
 final class LostDiskIT {
     @RegisterExtension
     static final TestCluster CLUSTER = TestCluster.ofThree().with("join-when-empty = true");
@@ -35,14 +39,11 @@ final class LostDiskIT {
     @TempDir
     private Path aside;
 
-    private final ClusterAdmin admin = new ClusterAdmin(CLUSTER.servers(), TestCluster.PATIENCE);
+    private final ClusterAdmin admin = new ClusterAdmin(CLUSTER.servers(), PATIENCE);
 
     /** Kills the router, and returns where its data now is. */
     private Path wipe(LocalRouter router) throws Exception {
-        await("the others have met " + router.id())
-                .atMost(TestCluster.PATIENCE)
-                .ignoreExceptions()
-                .until(() -> isKnownToOthers(router));
+        await("the others have met " + router.id()).ignoreExceptions().until(() -> isKnownToOthers(router));
         CLUSTER.kill(router);
         Files.writeString(router.log(), "");
         return Files.move(
@@ -63,8 +64,7 @@ final class LostDiskIT {
     }
 
     private static void awaitLog(LocalRouter router, String text) {
-        await().atMost(TestCluster.PATIENCE)
-                .untilAsserted(() -> assertThat(router.log()).content().contains(text));
+        await().untilAsserted(() -> assertThat(router.log()).content().contains(text));
     }
 
     private static void startEmpty(LocalRouter router) {
@@ -104,7 +104,6 @@ final class LostDiskIT {
     }
 
     @Test
-    @Tag("long")
     void anEmptyRouterDoesNotVoteAsItsPredecessor() throws Exception {
         LocalRouter survivor = CLUSTER.leader();
         LocalRouter lost = CLUSTER.follower();
@@ -123,7 +122,6 @@ final class LostDiskIT {
     }
 
     @Test
-    @Tag("long")
     void aReplacementCanBeReplacedAndItsOldDiskIsRefused() throws Exception {
         LocalRouter router = CLUSTER.follower();
         wipe(router);
@@ -145,7 +143,6 @@ final class LostDiskIT {
     }
 
     @Test
-    @Tag("long")
     void aRemovedRouterIsAddedAgainUnderItsId() throws Exception {
         LocalRouter router = CLUSTER.follower();
         wipe(router);
@@ -158,7 +155,6 @@ final class LostDiskIT {
     }
 
     @Test
-    @Tag("long")
     void anEmptyMajorityDoesNotFoundASecondCluster() throws Exception {
         try (LocalCluster cluster = LocalCluster.prepare(Distribution.home(), aside, 3, "join-when-empty = true")) {
             List<LocalRouter> empty = cluster.routers().subList(0, 2);
@@ -169,11 +165,9 @@ final class LostDiskIT {
                 assertThat(Scrape.get(router, "/healthz").statusCode()).isEqualTo(200);
             }
             await().during(Duration.ofSeconds(5))
-                    .atMost(TestCluster.PATIENCE)
                     .until(() -> empty.stream().noneMatch(router -> Files.exists(router.data())));
 
-            cluster.start();
-            cluster.awaitLeader(TestCluster.PATIENCE);
+            Clusters.start(cluster);
         }
     }
 }

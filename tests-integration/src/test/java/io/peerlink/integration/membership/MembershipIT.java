@@ -13,6 +13,7 @@ import io.peerlink.client.admin.RouterInfo.RouterAddress;
 import io.peerlink.client.identity.Identity;
 import io.peerlink.integration.support.DeliveryLedger;
 import io.peerlink.integration.support.RawSession;
+import io.peerlink.integration.support.RouterProcesses;
 import io.peerlink.integration.support.SteadyLoad;
 import io.peerlink.integration.support.TestCluster;
 import io.peerlink.integration.support.TestPeer;
@@ -34,7 +35,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** Changes the membership under load: adds and removes routers, transfers the leadership, and replaces a lost disk. */
 @Tag("parallel")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-@Tag("long")
+@Tag("extended")
+@RouterProcesses(4)
 final class MembershipIT {
     private static final int START_REFUSED = 4;
 
@@ -59,9 +61,7 @@ final class MembershipIT {
 
     private static LocalRouter join(LocalRouter router) {
         router.join();
-        await(router.id() + " answers")
-                .atMost(TestCluster.PATIENCE)
-                .until(() -> CLUSTER.find(router).isPresent());
+        await(router.id() + " answers").until(() -> CLUSTER.find(router).isPresent());
         return router;
     }
 
@@ -75,7 +75,6 @@ final class MembershipIT {
 
     private static void awaitCatchUp(LocalRouter router) {
         await(router.id() + " has applied what the leader has")
-                .atMost(TestCluster.PATIENCE)
                 .until(() -> CLUSTER.info(router).log().applied()
                         >= CLUSTER.info(CLUSTER.leader()).log().committed());
     }
@@ -148,7 +147,6 @@ final class MembershipIT {
         LocalRouter newcomer = join(CLUSTER.prepareSuccessor(lost, "n4"));
         long committed = CLUSTER.info(CLUSTER.leader()).log().committed();
         await("the leader keeps replicating to the lost router's address")
-                .atMost(TestCluster.PATIENCE)
                 .until(() -> CLUSTER.info(CLUSTER.leader()).log().committed() > committed + 2);
         assertThat(CLUSTER.info(newcomer).log().applied())
                 .as("entries applied by a router that was never added")
@@ -198,7 +196,7 @@ final class MembershipIT {
                     .doesNotContain(leaving.id())
                     .hasSize(3);
             load.awaitMore(30);
-            await(leaving.id() + " stops").atMost(TestCluster.PATIENCE).until(() -> !leaving.isRunning());
+            await(leaving.id() + " stops").until(() -> !leaving.isRunning());
             load.finish();
         }
         leaving.start();

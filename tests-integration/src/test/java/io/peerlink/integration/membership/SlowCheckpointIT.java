@@ -1,5 +1,6 @@
 package io.peerlink.integration.membership;
 
+import static io.peerlink.testing.Timeouts.PATIENCE;
 import static org.awaitility.Awaitility.await;
 
 import io.peerlink.cli.local.LocalRouter;
@@ -7,6 +8,7 @@ import io.peerlink.client.OutgoingMessage;
 import io.peerlink.client.admin.ClusterAdmin;
 import io.peerlink.integration.storage.CheckpointIT;
 import io.peerlink.integration.support.Incompressible;
+import io.peerlink.integration.support.RouterProcesses;
 import io.peerlink.integration.support.Scrape;
 import io.peerlink.integration.support.TestCluster;
 import io.peerlink.integration.support.TestPeer;
@@ -22,7 +24,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The leader's only follower needs a checkpoint, over a link on which each chunk takes longer than an election timeout. */
 @Tag("parallel")
-@Tag("long")
+@Tag("extended")
+@RouterProcesses(3)
 final class SlowCheckpointIT {
     private static final int BODY_BYTES = 250_000;
     private static final int BODIES = 14;
@@ -37,9 +40,8 @@ final class SlowCheckpointIT {
     void theFollowerIsUnreadyUntilOneTransferHasFinished() throws IOException {
         LocalRouter slow = CLUSTER.follower();
         // A router without a checkpoint restarts with nothing applied, which is another reason to be unready.
-        await().atMost(TestCluster.PATIENCE)
-                .until(() -> CLUSTER.info(slow).log().applied() > 1);
-        new ClusterAdmin(CLUSTER.servers(), TestCluster.PATIENCE).checkpoint(slow.clientAddress());
+        await().until(() -> CLUSTER.info(slow).log().applied() > 1);
+        new ClusterAdmin(CLUSTER.servers(), PATIENCE).checkpoint(slow.clientAddress());
         CLUSTER.kill(slow);
         LocalRouter leader = CLUSTER.leader();
         long checkpoint = outrunTheLog(leader);
@@ -51,7 +53,7 @@ final class SlowCheckpointIT {
                         router.config(), Files.readString(router.config()).replace(slow.raftAddress(), link.address()));
                 router.start();
             }
-            await().atMost(TestCluster.PATIENCE).until(() -> link.forwardedBytes() > BODY_BYTES);
+            await().until(() -> link.forwardedBytes() > BODY_BYTES);
             long term = CLUSTER.info(leader).term();
             SoftAssertions softly = new SoftAssertions();
             softly.assertThat(Scrape.get(slow, "/readyz").statusCode())
@@ -61,14 +63,12 @@ final class SlowCheckpointIT {
                     .as("lag")
                     .isPositive();
 
-            await().atMost(TestCluster.PATIENCE)
-                    .until(() -> CLUSTER.info(slow).log().applied() >= checkpoint
-                            || CLUSTER.info(leader).term() != term);
+            await().until(() -> CLUSTER.info(slow).log().applied() >= checkpoint
+                    || CLUSTER.info(leader).term() != term);
 
             softly.assertThat(CLUSTER.info(leader).term()).as("term").isEqualTo(term);
             softly.assertAll();
-            await().atMost(TestCluster.PATIENCE)
-                    .until(() -> Scrape.get(slow, "/readyz").statusCode() == 200);
+            await().until(() -> Scrape.get(slow, "/readyz").statusCode() == 200);
         }
     }
 
@@ -84,8 +84,8 @@ final class SlowCheckpointIT {
                                 "absent", Incompressible.bytes(BODY_BYTES), "application/octet-stream"));
             }
         }
-        ClusterAdmin admin = new ClusterAdmin(CLUSTER.servers(), TestCluster.PATIENCE);
-        await().atMost(TestCluster.PATIENCE).pollInterval(Duration.ofSeconds(1)).until(() -> {
+        ClusterAdmin admin = new ClusterAdmin(CLUSTER.servers(), PATIENCE);
+        await().pollInterval(Duration.ofSeconds(1)).until(() -> {
             admin.checkpoint(leader.clientAddress());
             return CheckpointIT.firstLogIndex(leader) > needed;
         });

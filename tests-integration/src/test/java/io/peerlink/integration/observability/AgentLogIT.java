@@ -1,5 +1,6 @@
 package io.peerlink.integration.observability;
 
+import static io.peerlink.testing.Timeouts.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.peerlink.client.PeerLinkClient;
@@ -38,7 +39,7 @@ final class AgentLogIT {
                 .servers(CLUSTER.servers())
                 .identity(Identity.generate(name))
                 .agent(agent)
-                .connectTimeout(TestCluster.PATIENCE)
+                .connectTimeout(PATIENCE)
                 .build()
                 .connect()
                 .close();

@@ -1,5 +1,6 @@
 package io.peerlink.integration.observability;
 
+import static io.peerlink.testing.Timeouts.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -13,6 +14,7 @@ import io.peerlink.client.admin.ClusterAdmin;
 import io.peerlink.client.identity.Identity;
 import io.peerlink.integration.support.Distribution;
 import io.peerlink.integration.support.RawSession;
+import io.peerlink.integration.support.RouterProcesses;
 import io.peerlink.integration.support.TestCluster;
 import io.peerlink.integration.support.TestIssuer;
 import io.peerlink.integration.support.TestPeer;
@@ -36,6 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** With JSON logging, every line is an object with stable keys, and no line contains a secret or a message body. */
 @Tag("parallel")
 @Tag("extended")
+@RouterProcesses(1)
 final class JsonLogIT {
     private static final String BODY = "the-body-that-nobody-else-may-see";
     private static final int USAGE = 2;
@@ -79,7 +82,7 @@ final class JsonLogIT {
 
     @Test
     void theLogNamesEachReasonForARefusedJwtOnceAndHasNoRatisLines() throws IOException {
-        ClusterAdmin admin = new ClusterAdmin(CLUSTER.servers(), TestCluster.PATIENCE);
+        ClusterAdmin admin = new ClusterAdmin(CLUSTER.servers(), PATIENCE);
         List<String> refused =
                 List.of(ISSUER.expired("a"), ISSUER.expired("b"), ISSUER.expired("c"), ISSUER.wrongAudience("a"));
 
@@ -110,7 +113,7 @@ final class JsonLogIT {
     }
 
     private static String usedInvite() {
-        String code = new ClusterAdmin(CLUSTER.servers(), TestCluster.PATIENCE, CLUSTER.trust(), Optional.empty())
+        String code = new ClusterAdmin(CLUSTER.servers(), PATIENCE, CLUSTER.trust(), Optional.empty())
                 .createInvite(Optional.empty(), Duration.ofHours(1))
                 .code();
         PeerLinkClient.builder()
@@ -165,8 +168,7 @@ final class JsonLogIT {
         builder.environment().put("PEERLINK_NO_BUILD", "1");
         Process process = builder.start();
         String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertThat(process.waitFor(TestCluster.PATIENCE.toSeconds(), TimeUnit.SECONDS))
-                .isTrue();
+        assertThat(process.waitFor(PATIENCE.toSeconds(), TimeUnit.SECONDS)).isTrue();
         return new Ended(process.exitValue(), said.lines().toList());
     }
 }

@@ -46,8 +46,10 @@ final class ObservabilityIT {
     private static final long CALL_SECONDS = 60;
 
     @RegisterExtension
-    static final TestCluster CLUSTER =
-            TestCluster.ofThree().with("raft.checkpoint-entries = 100").with(OptionalMetrics.CONFIG);
+    static final TestCluster CLUSTER = TestCluster.ofThree()
+            .withOwnRatisMetrics()
+            .with("raft.checkpoint-entries = 100")
+            .with(OptionalMetrics.CONFIG);
 
     /** Counters that must increase on every router under load. */
     private static final List<String> GROWING = List.of(
@@ -87,7 +89,7 @@ final class ObservabilityIT {
         Map<LocalRouter, Scrape> before =
                 CLUSTER.routers().stream().collect(Collectors.toMap(router -> router, Scrape::of));
         try (SteadyLoad load = SteadyLoad.start(CLUSTER, "moving")) {
-            await().atMost(TestCluster.PATIENCE).untilAsserted(() -> {
+            await().untilAsserted(() -> {
                 before.forEach((router, then) -> assertGrown(GROWING, router, then));
                 assertGrown(GROWING_ON_THE_LEADER, leader, leading);
                 Scrape now = Scrape.of(leader);
@@ -99,10 +101,8 @@ final class ObservabilityIT {
                 assertThat(now.sum("ratis_log_worker_append_entry_count_total")).isPositive();
                 assertThat(now.sum("jvm_memory_used_bytes")).isPositive();
             });
-            MOMENTARY.forEach(name -> await(name + " is seen above 0")
-                    .atMost(TestCluster.PATIENCE)
-                    .pollInterval(MOMENT)
-                    .until(() -> sumOverRouters(name) > 0));
+            MOMENTARY.forEach(name ->
+                    await(name + " is seen above 0").pollInterval(MOMENT).until(() -> sumOverRouters(name) > 0));
             everybody("peerlink_raft_term", scrape -> scrape.sum("peerlink_raft_term"), 1);
             everybody("peerlink_serving", scrape -> scrape.sum("peerlink_serving"), 1);
             assertThat(CLUSTER.routers())
@@ -115,8 +115,7 @@ final class ObservabilityIT {
             topShowsTheLoad();
             topRefreshesUntilTheUserQuits();
             load.finish();
-            MOMENTARY.forEach(name ->
-                    await(name + " is 0 again").atMost(TestCluster.PATIENCE).until(() -> sumOverRouters(name) == 0));
+            MOMENTARY.forEach(name -> await(name + " is 0 again").until(() -> sumOverRouters(name) == 0));
         }
     }
 
@@ -132,7 +131,7 @@ final class ObservabilityIT {
                 .toList();
         try (TestPeer writer = CLUSTER.peer("moving-alone")) {
             double before = extraCalls(leader, followers);
-            await().atMost(TestCluster.PATIENCE).pollInterval(MOMENT).until(() -> {
+            await().pollInterval(MOMENT).until(() -> {
                 // Send one at a time, so that each message is a separate entry.
                 IntStream.range(0, 50).forEach(i -> writer.sent(writer.name()));
                 return extraCalls(leader, followers) - before > 20;
@@ -166,16 +165,15 @@ final class ObservabilityIT {
     }
 
     private static void awaitBacklog(int entries, int peers) {
-        await().atMost(TestCluster.PATIENCE)
-                .untilAsserted(() -> CLUSTER.routers().forEach(router -> {
-                    Scrape now = Scrape.of(router);
-                    assertThat(now.value("peerlink_backlog_entries"))
-                            .as("entries on " + router.id())
-                            .isEqualTo(entries);
-                    assertThat(now.value("peerlink_backlog_peers"))
-                            .as("peers on " + router.id())
-                            .isEqualTo(peers);
-                }));
+        await().untilAsserted(() -> CLUSTER.routers().forEach(router -> {
+            Scrape now = Scrape.of(router);
+            assertThat(now.value("peerlink_backlog_entries"))
+                    .as("entries on " + router.id())
+                    .isEqualTo(entries);
+            assertThat(now.value("peerlink_backlog_peers"))
+                    .as("peers on " + router.id())
+                    .isEqualTo(peers);
+        }));
     }
 
     private static void assertGrown(List<String> names, LocalRouter router, Scrape before) {
@@ -207,7 +205,7 @@ final class ObservabilityIT {
         OptionalMetrics.create(CLUSTER);
         // TlsIT covers this metric.
         Set<String> names = new HashSet<>(Set.of(OpsFiles.TLS_METRIC));
-        await().atMost(TestCluster.PATIENCE).untilAsserted(() -> {
+        await().untilAsserted(() -> {
             CLUSTER.routers().forEach(router -> names.addAll(Scrape.of(router).names()));
             assertThat(names).containsAll(OpsFiles.metrics());
         });
@@ -237,11 +235,9 @@ final class ObservabilityIT {
 
     private void topRefreshesUntilTheUserQuits() throws Exception {
         try (TerminalProcess top = TerminalProcess.start(CLUSTER.servers(), data, "top", "--interval", "200ms")) {
-            await("top shows a rate").atMost(TestCluster.PATIENCE).until(() -> leaderCell(top, "REQUESTS_S") > 0);
+            await("top shows a rate").until(() -> leaderCell(top, "REQUESTS_S") > 0);
             long applied = leaderCell(top, "APPLIED");
-            await("top shows what was applied since")
-                    .atMost(TestCluster.PATIENCE)
-                    .until(() -> leaderCell(top, "APPLIED") > applied);
+            await("top shows what was applied since").until(() -> leaderCell(top, "APPLIED") > applied);
             assertThat(top.screen())
                     .as("each refresh replaces the table")
                     .filteredOn(line -> line.startsWith("ROUTER"))
@@ -271,15 +267,14 @@ final class ObservabilityIT {
         LocalRouter alone = CLUSTER.leader();
         CLUSTER.routers().stream()
                 .filter(router -> !router.id().equals(alone.id()))
-                .forEach(CLUSTER::kill);
+                .forEach(LocalRouter::stop);
 
-        await().atMost(TestCluster.PATIENCE)
-                .until(() -> Scrape.get(alone, "/readyz").statusCode() == 503);
+        await().until(() -> Scrape.get(alone, "/readyz").statusCode() == 503);
         assertThat(Scrape.get(alone, "/readyz").body())
                 .contains("\"ready\":false")
                 .contains("{\"name\":\"leader\",\"ok\":false");
         assertThat(Scrape.get(alone, "/healthz").statusCode()).isEqualTo(200);
-        await().atMost(TestCluster.PATIENCE).until(() -> health(alone) == ServingStatus.NOT_SERVING);
+        await().until(() -> health(alone) == ServingStatus.NOT_SERVING);
         assertThat(Scrape.of(alone).sum("peerlink_ready")).isZero();
         assertThat(Scrape.of(alone).value("peerlink_serving")).isZero();
 
@@ -290,7 +285,6 @@ final class ObservabilityIT {
     /** Checks both the HTTP and the gRPC health endpoint. */
     private static void awaitReady(LocalRouter router) {
         await(router.id() + " is ready")
-                .atMost(TestCluster.PATIENCE)
                 .until(() ->
                         Scrape.get(router, "/readyz").statusCode() == 200 && health(router) == ServingStatus.SERVING);
     }

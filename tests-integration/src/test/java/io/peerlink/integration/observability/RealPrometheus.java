@@ -10,6 +10,7 @@ import com.google.gson.JsonObject;
 import com.sun.net.httpserver.HttpServer;
 import io.peerlink.cli.local.LocalRouter;
 import io.peerlink.integration.support.OpsFiles;
+import io.peerlink.integration.support.RouterProcesses;
 import io.peerlink.integration.support.SteadyLoad;
 import io.peerlink.integration.support.TestCluster;
 import io.peerlink.net.LocalPorts;
@@ -38,6 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
  * A real Prometheus scrapes three routers over TLS under load, and evaluates the alert rules and the dashboard queries. It needs Prometheus
  * installed, so it runs only with {@code -Pprometheus}.
  */
+@RouterProcesses(3)
 final class RealPrometheus {
     private static final String JOB = "peerlink";
     private static final String OTHER_JOB = "peerlink-staging";
@@ -133,17 +135,14 @@ final class RealPrometheus {
         OptionalMetrics.create(CLUSTER);
         try (SteadyLoad load = SteadyLoad.start(CLUSTER, "prom")) {
             await("three routers are up")
-                    .atMost(TestCluster.PATIENCE)
                     .ignoreExceptions()
                     .until(() -> query("up{job=\"" + JOB + "\"} == 1").size() == 3);
-            await("every panel of the dashboard shows something")
-                    .atMost(TestCluster.PATIENCE)
-                    .untilAsserted(() -> {
-                        for (String expression : OpsFiles.dashboardExpressions(JOB)) {
-                            assertThat(query(expression)).as(expression).isNotEmpty();
-                        }
-                    });
-            await("rules are evaluated").atMost(TestCluster.PATIENCE).untilAsserted(() -> {
+            await("every panel of the dashboard shows something").untilAsserted(() -> {
+                for (String expression : OpsFiles.dashboardExpressions(JOB)) {
+                    assertThat(query(expression)).as(expression).isNotEmpty();
+                }
+            });
+            await("rules are evaluated").untilAsserted(() -> {
                 assertThat(rules()).hasSameSizeAs(OpsFiles.ruleExpressions());
                 assertThat(rules())
                         .allSatisfy(rule -> assertThat(rule.get("health").getAsString())
@@ -161,16 +160,13 @@ final class RealPrometheus {
         LocalRouter dead = CLUSTER.follower();
         CLUSTER.kill(dead);
         await("the alert for a dead router fires")
-                .atMost(TestCluster.PATIENCE)
                 .until(() -> !stateOf("PeerLinkRouterDown").equals("inactive"));
         assertThat(stateOf("PeerLinkNobodyLeads")).isEqualTo("inactive");
         CLUSTER.routers().forEach(CLUSTER::kill);
         await("the no-leader alert fires, although only another cluster reports a leader")
-                .atMost(TestCluster.PATIENCE)
                 .until(() -> !stateOf("PeerLinkNobodyLeads").equals("inactive"));
         staging.stop(0);
         await("the alert for the other cluster's dead router")
-                .atMost(TestCluster.PATIENCE)
                 .until(() -> !query("ALERTS{alertname=\"PeerLinkRouterDown\",job=\"" + OTHER_JOB + "\"}")
                         .isEmpty());
     }

@@ -23,7 +23,6 @@ final class ConnectionAgeIT {
     void clientResumesAfterItsConnectionReachesTheMaximumAge() {
         try (SteadyLoad load = SteadyLoad.start(CLUSTER, "age")) {
             await("all six have lost their connection, which they share")
-                    .atMost(TestCluster.PATIENCE)
                     .until(() -> load.peers().allMatch(peer -> peer.losses() > 0));
             load.awaitMore(20);
             load.finish();

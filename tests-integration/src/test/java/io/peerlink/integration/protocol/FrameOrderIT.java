@@ -205,7 +205,7 @@ final class FrameOrderIT {
             one.send(ack(1));
             other.assertAlive();
             one.assertAlive();
-            await("the highest counts").atMost(TestCluster.PATIENCE).untilAsserted(() -> {
+            await("the highest counts").untilAsserted(() -> {
                 try (RawSession again = RAW_CLIENTS.open()) {
                     assertThat(again.attach(reader).getCursor()).isEqualTo(3);
                 }
@@ -241,7 +241,6 @@ final class FrameOrderIT {
             session.cut();
         }
         await("only the well-behaved sessions remain")
-                .atMost(TestCluster.PATIENCE)
                 .untilAsserted(() ->
                         assertThat(CLUSTER.info(CLUSTER.leader()).sessions()).isEqualTo(HONEST_SESSIONS));
     }

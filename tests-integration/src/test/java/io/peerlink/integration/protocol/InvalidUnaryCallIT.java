@@ -1,5 +1,6 @@
 package io.peerlink.integration.protocol;
 
+import static io.peerlink.testing.Timeouts.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import static org.awaitility.Awaitility.await;
@@ -69,7 +70,6 @@ final class InvalidUnaryCallIT {
     /** Below the size of one frame, so that a single frame exceeds the limit regardless of timing. */
     private static final int UNSETTLED_REQUESTS_MAX = 100;
 
-    private static final Duration PATIENCE = TestCluster.PATIENCE;
     private static final ClientFrame DETACH =
             ClientFrame.newBuilder().setDetach(Detach.getDefaultInstance()).build();
 
@@ -180,7 +180,7 @@ final class InvalidUnaryCallIT {
 
     @Test
     void invitesAreListedInPagesOfAnySize() {
-        ClusterAdmin admin = new ClusterAdmin(CLUSTER.servers(), TestCluster.PATIENCE);
+        ClusterAdmin admin = new ClusterAdmin(CLUSTER.servers(), PATIENCE);
         for (int i = 0; i < 3; i++) {
             admin.createInvite(Optional.empty(), Duration.ofHours(1));
         }
@@ -233,7 +233,6 @@ final class InvalidUnaryCallIT {
                     .isEqualTo("UNAUTHENTICATED");
             session.send(DETACH).awaitEnd();
             await("the token ends with its stream")
-                    .atMost(PATIENCE)
                     .untilAsserted(() -> assertThat(
                                     refusal(() -> session.queries(token).listGroups(question)))
                             .isEqualTo("UNAUTHENTICATED"));
@@ -261,7 +260,6 @@ final class InvalidUnaryCallIT {
 
     private static void awaitSessions(int sessions) {
         await("sessions attached to the leader")
-                .atMost(PATIENCE)
                 .untilAsserted(() ->
                         assertThat(CLUSTER.info(CLUSTER.leader()).sessions()).isEqualTo(sessions));
     }

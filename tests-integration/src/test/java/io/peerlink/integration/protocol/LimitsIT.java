@@ -63,7 +63,7 @@ final class LimitsIT {
                 .hasEntrySatisfying(
                         "peerlink_streams_ended_total{code=\"TOO_MANY_SESSIONS\"}",
                         ended -> assertThat(ended).isPositive());
-        await("ended sessions free their slots").atMost(TestCluster.PATIENCE).until(() -> {
+        await("ended sessions free their slots").until(() -> {
             try (RawSession again = RawSession.open(CLUSTER.leader().clientAddress())) {
                 again.send(Frames.frame(Frames.attach(busy, again.challenge(busy.name()))));
                 return again.next().hasAttached();
@@ -149,7 +149,6 @@ final class LimitsIT {
                 unauthenticated.add(connect());
             }
             await("connections beyond the limit are closed")
-                    .atMost(TestCluster.PATIENCE)
                     .until(() ->
                             unauthenticated.stream().filter(LimitsIT::isClosed).count() >= 10);
             RAW_CLIENTS.assertHonestPairHearsEachOther();
@@ -160,7 +159,7 @@ final class LimitsIT {
                 connection.close();
             }
         }
-        await("and there is room again").atMost(TestCluster.PATIENCE).until(() -> {
+        await("and there is room again").until(() -> {
             try (Socket again = connect()) {
                 return !isClosed(again);
             }

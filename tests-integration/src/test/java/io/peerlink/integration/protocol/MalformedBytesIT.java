@@ -9,6 +9,7 @@ import static io.peerlink.integration.support.RawHttp2.END_STREAM;
 import static io.peerlink.integration.support.RawHttp2.HEADERS;
 import static io.peerlink.integration.support.RawHttp2.RST_STREAM;
 import static io.peerlink.integration.support.RawHttp2.STREAM_CLOSED;
+import static io.peerlink.testing.Timeouts.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -109,7 +110,7 @@ final class MalformedBytesIT {
      * confirmations also change the digest.
      */
     private static void leavesNoTrace(Runnable trial) {
-        await().atMost(TestCluster.PATIENCE).pollInterval(Duration.ofMillis(50)).until(() -> {
+        await().pollInterval(Duration.ofMillis(50)).until(() -> {
             Optional<RouterInfo.StateDigest> before = digest();
             trial.run();
             return before.isPresent() && digest().equals(before);
@@ -145,11 +146,9 @@ final class MalformedBytesIT {
             stream.send(Frames.frame(Frames.attach(who, challenge)).toByteArray());
             assertThat(stream.next().hasAttached()).isTrue();
             await("only this session and the well-behaved ones remain")
-                    .atMost(TestCluster.PATIENCE)
                     .until(() -> CLUSTER.info(CLUSTER.leader()).sessions() == HONEST_SESSIONS + 1);
             assertViolation("in a session", stream.send(new byte[] {0x0f}));
             await("the session is forgotten")
-                    .atMost(TestCluster.PATIENCE)
                     .until(() -> CLUSTER.info(CLUSTER.leader()).sessions() == HONEST_SESSIONS);
         }
     }
@@ -345,7 +344,7 @@ final class MalformedBytesIT {
         try {
             session.queries()
                     .withInterceptors(MetadataUtils.newAttachHeadersInterceptor(headers))
-                    .withDeadlineAfter(TestCluster.PATIENCE.toSeconds(), TimeUnit.SECONDS)
+                    .withDeadlineAfter(PATIENCE.toSeconds(), TimeUnit.SECONDS)
                     .listGroups(ListGroupsRequest.getDefaultInstance());
             return Status.Code.OK;
         } catch (StatusRuntimeException e) {

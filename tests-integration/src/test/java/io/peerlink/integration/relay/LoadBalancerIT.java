@@ -1,5 +1,6 @@
 package io.peerlink.integration.relay;
 
+import static io.peerlink.testing.Timeouts.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -23,6 +24,7 @@ import io.peerlink.client.identity.Identity;
 import io.peerlink.client.session.Endpoint;
 import io.peerlink.integration.support.CommandResult;
 import io.peerlink.integration.support.Distribution;
+import io.peerlink.integration.support.RouterProcesses;
 import io.peerlink.integration.support.Scrape;
 import io.peerlink.integration.support.ShellProcess;
 import io.peerlink.integration.support.TestCluster;
@@ -79,7 +81,6 @@ import org.junit.jupiter.params.provider.ValueSource;
         value = "isPossible",
         disabledReason = "SKIPPED: load balancers are not tested, because haproxy is not installed")
 final class LoadBalancerIT {
-    private static final Duration PATIENCE = TestCluster.PATIENCE;
     private static final int PASS_THROUGH = 7401;
     private static final int TERMINATED = 7443;
     private static final int WEB = 443;
@@ -122,7 +123,7 @@ final class LoadBalancerIT {
             RouterTrust trust = frontend == TERMINATED ? RouterTrust.authority(proxy().authority()) : CLUSTER.trust();
             Set<String> reached = new HashSet<>();
             try (ClusterClient status = new ClusterClient(PATIENCE, trust)) {
-                await().atMost(PATIENCE).ignoreExceptions().until(() -> {
+                await().ignoreExceptions().until(() -> {
                     reached.add(status.leadership(proxy().address(frontend)).routerId());
                     return reached.size() == CLUSTER.routers().size();
                 });
@@ -135,6 +136,7 @@ final class LoadBalancerIT {
     }
 
     @Test
+    @RouterProcesses(1)
     void keysWorkThroughTcpPassThroughAcrossALeaderKill() {
         String address = proxy().address(PASS_THROUGH);
         List<PeerLinkClient> clients = new ArrayList<>();
@@ -162,7 +164,7 @@ final class LoadBalancerIT {
     }
 
     @Test
-    @Tag("long")
+    @RouterProcesses(1)
     void tokensWorkThroughTlsTerminationAcrossALeaderKill() throws IOException {
         String address = proxy().address(TERMINATED);
         // The routers' own addresses are not trusted under this CA, so the clients cannot bypass the proxy.
@@ -258,7 +260,7 @@ final class LoadBalancerIT {
             }
         }
         sends.forEach(CompletableFuture::join);
-        await().atMost(PATIENCE).until(() -> inboxes.stream().allMatch(inbox -> inbox.size() >= numbers.size()));
+        await().until(() -> inboxes.stream().allMatch(inbox -> inbox.size() >= numbers.size()));
         assertThat(inboxes).allSatisfy(inbox -> assertThat(inbox).isEqualTo(numbers));
     }
 
@@ -288,7 +290,6 @@ final class LoadBalancerIT {
     }
 
     @Test
-    @Tag("long")
     void theCommandLineAdministersTheClusterThroughOneAddress() throws Exception {
         String leader = CLUSTER.leader().id();
 

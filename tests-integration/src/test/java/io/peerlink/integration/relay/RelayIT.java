@@ -1,5 +1,6 @@
 package io.peerlink.integration.relay;
 
+import static io.peerlink.testing.Timeouts.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -22,6 +23,7 @@ import io.peerlink.client.identity.Identity;
 import io.peerlink.integration.support.DeliveryLedger;
 import io.peerlink.integration.support.Frames;
 import io.peerlink.integration.support.RawSession;
+import io.peerlink.integration.support.RouterProcesses;
 import io.peerlink.integration.support.Scrape;
 import io.peerlink.integration.support.TestCluster;
 import io.peerlink.integration.support.TestPeer;
@@ -61,8 +63,8 @@ import org.junit.jupiter.api.io.TempDir;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Tag("parallel")
 @Tag("extended")
+@RouterProcesses(3)
 final class RelayIT {
-    private static final Duration PATIENCE = TestCluster.PATIENCE;
 
     /** Covers two election timeouts of the test cluster, the grace period for writes, and a margin for a busy machine. */
     private static final Duration PROMPTLY = Duration.ofSeconds(10);
@@ -136,7 +138,6 @@ final class RelayIT {
     }
 
     @Test
-    @Tag("long")
     void theSdkUsesTheLeaderIfItWasGivenItsAddressAndOtherwiseStaysWhereItWasSent() {
         LocalRouter leader = CLUSTER.leader();
         LocalRouter follower = CLUSTER.follower();
@@ -155,9 +156,8 @@ final class RelayIT {
             relayed.sent("direct");
             direct.sent("relayed");
 
-            await().atMost(PATIENCE)
-                    .until(() -> direct.messages().size() >= 2_001
-                            && relayed.messages().size() >= 2_001);
+            await().until(() ->
+                    direct.messages().size() >= 2_001 && relayed.messages().size() >= 2_001);
             assertThat(direct.messages()).hasSize(2_001).doesNotHaveDuplicates();
             assertThat(relayed.messages()).hasSize(2_001).doesNotHaveDuplicates();
             assertThat(relayed.troubles()).isEmpty();
@@ -165,7 +165,6 @@ final class RelayIT {
     }
 
     @Test
-    @Tag("long")
     void aFrozenLeaderEndsSessionsAndLeavesTheOutcomeOfWritesUnknown() {
         LocalRouter leader = CLUSTER.leader();
         LocalRouter follower = CLUSTER.follower();
@@ -212,7 +211,7 @@ final class RelayIT {
                         .isFalse();
             }
 
-            await().atMost(PATIENCE).until(() -> metric(CLUSTER.leader(), "peerlink_stalled_sessions") == 1);
+            await().until(() -> metric(CLUSTER.leader(), "peerlink_stalled_sessions") == 1);
             assertThat(received(follower) - before).isLessThan(messages * bodyBytes / 4.0);
             for (int bodies = 0; bodies < messages; ) {
                 bodies += read(slow).getDeliveries().getDeliveriesList().stream()
@@ -267,10 +266,9 @@ final class RelayIT {
             CLUSTER.startAll();
 
             assertThat(session.next().hasGoingAway()).isTrue();
-            await().atMost(PATIENCE).until(() -> metric(follower, "peerlink_relay_sessions") == 0);
+            await().until(() -> metric(follower, "peerlink_relay_sessions") == 0);
             MessageId after = peer.sent("mover");
-            await().atMost(PATIENCE)
-                    .untilAsserted(() -> assertThat(peer.messages()).containsExactly(before, after));
+            await().untilAsserted(() -> assertThat(peer.messages()).containsExactly(before, after));
             assertThat(CLUSTER.info(follower).sessions()).isOne();
             assertThat(peer.troubles()).isEmpty();
         }
@@ -320,7 +318,6 @@ final class RelayIT {
     }
 
     @Test
-    @Tag("long")
     void aStoppingFollowerSendsItsClientsAway() {
         LocalRouter follower = CLUSTER.follower();
         try (RawSession session = RawSession.open(follower.clientAddress())) {
@@ -328,7 +325,7 @@ final class RelayIT {
             follower.stop();
 
             assertThat(session.next().hasGoingAway()).isTrue();
-            await().atMost(PATIENCE).until(() -> CLUSTER.info(CLUSTER.leader()).sessions() == 0);
+            await().until(() -> CLUSTER.info(CLUSTER.leader()).sessions() == 0);
         }
     }
 
@@ -350,8 +347,7 @@ final class RelayIT {
     }
 
     private static void awaitNoSessions(LocalRouter follower) {
-        await().atMost(PATIENCE)
-                .until(() -> metric(follower, "peerlink_relay_sessions") == 0
-                        && CLUSTER.info(CLUSTER.leader()).sessions() == 0);
+        await().until(() -> metric(follower, "peerlink_relay_sessions") == 0
+                && CLUSTER.info(CLUSTER.leader()).sessions() == 0);
     }
 }

@@ -1,5 +1,6 @@
 package io.peerlink.integration.sdk;
 
+import static io.peerlink.testing.Timeouts.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -168,7 +169,7 @@ final class ChatIT extends SdkFixture {
         Events events = new Events() {
             @Override
             public void onSent(HistoryMessage message) {
-                resume.orTimeout(WAIT.toSeconds(), TimeUnit.SECONDS).join();
+                resume.orTimeout(PATIENCE.toSeconds(), TimeUnit.SECONDS).join();
                 lines.add("sent");
             }
         };
@@ -251,7 +252,7 @@ final class ChatIT extends SdkFixture {
                 .id();
 
         assertThat(ann.chat().edit(id, "secret"))
-                .failsWithin(WAIT)
+                .failsWithin(PATIENCE)
                 .withThrowableThat()
                 .withMessageContaining(id + " is sealed");
     }
@@ -281,7 +282,7 @@ final class ChatIT extends SdkFixture {
 
         assertThat(created.info().scopes()).containsOnly(TokenScope.SEND, TokenScope.SELF);
         assertThat(chat.edit(id, "new").join()).isPresent();
-        assertThat(chat.mute("self-ben", Instant.MAX)).succeedsWithin(WAIT);
+        assertThat(chat.mute("self-ben", Instant.MAX)).succeedsWithin(PATIENCE);
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.peerlink.integration.sdk;
 
+import static io.peerlink.testing.Timeouts.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -14,7 +15,6 @@ import io.peerlink.client.PeerLinkException;
 import io.peerlink.client.ReadMark;
 import io.peerlink.client.identity.Identity;
 import io.peerlink.integration.support.InProcessRouter;
-import io.peerlink.integration.support.TestCluster;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -69,7 +69,7 @@ final class ConversationNamesIT {
                         .id();
 
                 assertThat(marks.get(i)
-                                .get(TestCluster.PATIENCE.toSeconds(), TimeUnit.SECONDS)
+                                .get(PATIENCE.toSeconds(), TimeUnit.SECONDS)
                                 .conversation())
                         .isEqualTo(sent.conversation());
                 assertThat(carol.status(sent).join().recipients())
@@ -98,7 +98,7 @@ final class ConversationNamesIT {
         return PeerLinkClient.builder()
                 .servers(ROUTER.servers())
                 .identity(Identity.generate(name))
-                .connectTimeout(TestCluster.PATIENCE)
+                .connectTimeout(PATIENCE)
                 .build()
                 .connect();
     }

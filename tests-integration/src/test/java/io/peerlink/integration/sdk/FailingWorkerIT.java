@@ -1,5 +1,6 @@
 package io.peerlink.integration.sdk;
 
+import static io.peerlink.testing.Timeouts.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -19,6 +20,7 @@ import io.peerlink.client.WorkOptions;
 import io.peerlink.client.WorkQueue;
 import io.peerlink.client.Worker;
 import io.peerlink.client.identity.Identity;
+import io.peerlink.integration.support.RouterProcesses;
 import io.peerlink.integration.support.SdkFixture;
 import io.peerlink.integration.support.TestCluster;
 import java.time.Duration;
@@ -94,7 +96,7 @@ final class FailingWorkerIT extends SdkFixture {
             started.complete(null);
             over.join();
         });
-        assertThat(started).succeedsWithin(WAIT);
+        assertThat(started).succeedsWithin(PATIENCE);
 
         queue.work(job -> {});
 
@@ -104,6 +106,7 @@ final class FailingWorkerIT extends SdkFixture {
 
     @Test
     @Tag("long")
+    @RouterProcesses(1)
     void jobsThatFinishDuringAnOutageDoNotRunAgain() {
         PeerLinkClient boss = connect("outage-boss");
         Duration lease = Duration.ofSeconds(3);
@@ -144,7 +147,7 @@ final class FailingWorkerIT extends SdkFixture {
                 .extracting(DeadLetter::failure)
                 .isEqualTo(new Failure("the job exceeded its time limit of 1000 ms", 1));
         assertThat(hanging.join().aborted())
-                .succeedsWithin(WAIT)
+                .succeedsWithin(PATIENCE)
                 .extracting(PeerLinkException::code)
                 .isEqualTo(ErrorCode.REQUEST_TIMED_OUT);
         assertThatThrownBy(() -> hanging.join().reply("late")).hasMessageContaining("the reply was not sent");
@@ -160,7 +163,7 @@ final class FailingWorkerIT extends SdkFixture {
             hanging.complete(job);
             over.join();
         });
-        assertThat(hanging).succeedsWithin(WAIT);
+        assertThat(hanging).succeedsWithin(PATIENCE);
 
         worker.close(Duration.ofMillis(50));
 

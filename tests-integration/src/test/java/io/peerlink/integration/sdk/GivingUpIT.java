@@ -1,5 +1,6 @@
 package io.peerlink.integration.sdk;
 
+import static io.peerlink.testing.Timeouts.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -55,7 +56,7 @@ final class GivingUpIT extends SdkFixture {
         });
 
         assertThat(failureOf(alice.track(poison).delivered("limit-bob"))).isEqualTo(ErrorCode.MESSAGE_FAILED);
-        assertThat(alice.track(good).delivered("limit-bob")).succeedsWithin(WAIT);
+        assertThat(alice.track(good).delivered("limit-bob")).succeedsWithin(PATIENCE);
         assertThat(state(alice, poison)).isEqualTo(MessageStatus.State.FAILED);
         await().until(() -> receipts.size() == 2);
         assertThat(receipts).extracting(Receipt::kind).containsExactly(Receipt.Kind.FAILED, Receipt.Kind.DELIVERED);
@@ -81,7 +82,7 @@ final class GivingUpIT extends SdkFixture {
         held.get(0).ack();
 
         assertThat(failureOf(alice.track(first).delivered("manual-bob"))).isEqualTo(ErrorCode.MESSAGE_EXPIRED);
-        assertThat(alice.track(second).delivered("manual-bob")).succeedsWithin(WAIT);
+        assertThat(alice.track(second).delivered("manual-bob")).succeedsWithin(PATIENCE);
         MessageStatus.RecipientStatus status =
                 alice.status(first).join().recipients().get(0);
         assertThat(status.state()).isEqualTo(MessageStatus.State.EXPIRED);

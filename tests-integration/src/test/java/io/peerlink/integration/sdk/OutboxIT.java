@@ -1,5 +1,6 @@
 package io.peerlink.integration.sdk;
 
+import static io.peerlink.testing.Timeouts.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -127,7 +128,7 @@ final class OutboxIT extends SdkFixture {
         boss.cancel(id).join();
 
         assertThat(job.aborted())
-                .succeedsWithin(WAIT)
+                .succeedsWithin(PATIENCE)
                 .extracting(PeerLinkException::code)
                 .isEqualTo(ErrorCode.MESSAGE_CANCELLED);
         assertThat(failureOf(boss.track(id).worker())).isEqualTo(ErrorCode.MESSAGE_CANCELLED);

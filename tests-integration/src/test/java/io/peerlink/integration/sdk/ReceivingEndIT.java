@@ -1,5 +1,6 @@
 package io.peerlink.integration.sdk;
 
+import static io.peerlink.testing.Timeouts.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -14,6 +15,7 @@ import io.peerlink.client.PeerLinkClient;
 import io.peerlink.client.SubscribeOptions;
 import io.peerlink.client.Subscription;
 import io.peerlink.client.identity.Identity;
+import io.peerlink.integration.support.RouterProcesses;
 import io.peerlink.integration.support.SdkFixture;
 import io.peerlink.integration.support.TestCluster;
 import java.io.IOException;
@@ -105,6 +107,7 @@ final class ReceivingEndIT extends SdkFixture {
     }
 
     @Test
+    @RouterProcesses(1)
     void aPausedSessionGetsEverythingThatAnotherSessionConfirmedAlsoAfterARestart() {
         PeerLinkClient sender = connect("shared-sender");
         Identity peer = Identity.generate("shared-receiver");
@@ -139,7 +142,7 @@ final class ReceivingEndIT extends SdkFixture {
 
         assertThat(receiver.drain(Duration.ofMillis(200))).isFalse();
         CompletableFuture.delayedExecutor(200, TimeUnit.MILLISECONDS).execute(handler::resume);
-        assertThat(receiver.drain(TestCluster.PATIENCE)).isTrue();
+        assertThat(receiver.drain(PATIENCE)).isTrue();
         receiver.close();
 
         await().until(() -> state(sender, running) == State.DELIVERED);
@@ -154,7 +157,7 @@ final class ReceivingEndIT extends SdkFixture {
 
         send(sender, receiver, "x");
 
-        assertThat(drained).succeedsWithin(TestCluster.PATIENCE).isEqualTo(true);
+        assertThat(drained).succeedsWithin(PATIENCE).isEqualTo(true);
     }
 
     @Test
@@ -196,8 +199,8 @@ final class ReceivingEndIT extends SdkFixture {
 
         receiver.subscribe(IncomingMessage::markRead);
 
-        assertThat(delivered).succeedsWithin(WAIT);
-        assertThat(read).succeedsWithin(WAIT);
+        assertThat(delivered).succeedsWithin(PATIENCE);
+        assertThat(read).succeedsWithin(PATIENCE);
     }
 
     @Test
@@ -209,13 +212,13 @@ final class ReceivingEndIT extends SdkFixture {
         Subscription receipts = earlier.subscribeToReceipts();
         MessageId id = send(earlier, receiver, "x");
         await().until(() -> receipts.confirmed() == 1);
-        assertThat(earlier.drain(WAIT)).isTrue();
+        assertThat(earlier.drain(PATIENCE)).isTrue();
         earlier.close();
 
         PeerLinkClient later = connect(builder(peer));
         later.subscribeToReceipts();
 
-        assertThat(later.track(id).delivered(receiver.name())).succeedsWithin(WAIT);
+        assertThat(later.track(id).delivered(receiver.name())).succeedsWithin(PATIENCE);
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.peerlink.integration.sdk;
 
+import static io.peerlink.testing.Timeouts.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -53,7 +54,7 @@ final class RequestReplyIT extends SdkFixture {
         service.subscribe(request -> request.reply("re " + request.text()));
 
         List<CompletableFuture<HistoryMessage>> replies = numbers(200).stream()
-                .map(text -> caller.requestAsync(OutgoingMessage.text("many-service", text), WAIT))
+                .map(text -> caller.requestAsync(OutgoingMessage.text("many-service", text), PATIENCE))
                 .toList();
 
         assertThat(replies)
@@ -74,7 +75,7 @@ final class RequestReplyIT extends SdkFixture {
             }
         });
         List<CompletableFuture<HistoryMessage>> waiting = numbers(150).stream()
-                .map(text -> caller.requestAsync(OutgoingMessage.text("turn-absent", text), WAIT))
+                .map(text -> caller.requestAsync(OutgoingMessage.text("turn-absent", text), PATIENCE))
                 .toList();
 
         assertThat(caller.request(OutgoingMessage.text("turn-service", "answer"), Duration.ofSeconds(10))
@@ -106,11 +107,12 @@ final class RequestReplyIT extends SdkFixture {
             backend.queue("chain").create(QueueOptions.defaults()).join();
             front.queue("chain").join().join();
             backend.queue("chain").work(job -> job.reply(job.text() + "!"));
-            front.subscribe(request -> request.reply(front.request(OutgoingMessage.text("chain", request.text()), WAIT)
-                    .text()));
+            front.subscribe(request ->
+                    request.reply(front.request(OutgoingMessage.text("chain", request.text()), PATIENCE)
+                            .text()));
 
             assertThat(connect("chain-caller")
-                            .request(OutgoingMessage.text("chain-front", "hi"), WAIT)
+                            .request(OutgoingMessage.text("chain-front", "hi"), PATIENCE)
                             .text())
                     .isEqualTo("hi!");
         } finally {
@@ -135,12 +137,12 @@ final class RequestReplyIT extends SdkFixture {
         });
 
         HistoryMessage reply =
-                caller.request(OutgoingMessage.text("sealed-service", "sealed").sealed(), WAIT);
+                caller.request(OutgoingMessage.text("sealed-service", "sealed").sealed(), PATIENCE);
 
         assertThat(reply.text()).isEqualTo("secret");
         assertThat(reply.encryption()).isEqualTo(Encryption.VERIFIED);
         assertThat(failureOf(caller.requestAsync(
-                        OutgoingMessage.text("sealed-service", "plain").sealed(), WAIT)))
+                        OutgoingMessage.text("sealed-service", "plain").sealed(), PATIENCE)))
                 .isEqualTo(ErrorCode.UNVERIFIED_REPLY);
     }
 
@@ -149,10 +151,10 @@ final class RequestReplyIT extends SdkFixture {
         PeerLinkClient caller = connect("bad-caller");
         connect("bad-service").subscribe(request -> request.reject("no"));
 
-        assertThatThrownBy(() -> caller.request(OutgoingMessage.text("bad-service", "?"), WAIT))
+        assertThatThrownBy(() -> caller.request(OutgoingMessage.text("bad-service", "?"), PATIENCE))
                 .isInstanceOfSatisfying(
                         NoReplyException.class, e -> assertThat(e.failure()).contains(new Failure("no", 1)));
-        assertThat(failureOf(caller.requestAsync(OutgoingMessage.text("nobody", "?"), WAIT)))
+        assertThat(failureOf(caller.requestAsync(OutgoingMessage.text("nobody", "?"), PATIENCE)))
                 .isEqualTo(ErrorCode.UNKNOWN_NAME);
         assertThatThrownBy(() -> caller.request(OutgoingMessage.text("bad-service", "?"), Duration.ZERO))
                 .isInstanceOf(IllegalArgumentException.class);

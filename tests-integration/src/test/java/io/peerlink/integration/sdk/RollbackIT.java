@@ -1,5 +1,6 @@
 package io.peerlink.integration.sdk;
 
+import static io.peerlink.testing.Timeouts.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.peerlink.cli.local.LocalRouter;
@@ -12,6 +13,7 @@ import io.peerlink.client.MessageStatus.State;
 import io.peerlink.client.OutgoingMessage;
 import io.peerlink.client.PeerLinkClient;
 import io.peerlink.client.identity.Identity;
+import io.peerlink.integration.support.RouterProcesses;
 import io.peerlink.integration.support.SdkFixture;
 import io.peerlink.integration.support.TestCluster;
 import io.peerlink.statemachine.snapshot.CheckpointFiles;
@@ -31,6 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** A router returns to an earlier copy of its data, as after a VM snapshot, and assigns the same sequences again. */
 @Tag("parallel")
 @Tag("extended")
+@RouterProcesses(1)
 final class RollbackIT extends SdkFixture {
     @RegisterExtension
     static final TestCluster CLUSTER = TestCluster.ofOne();
@@ -78,8 +81,8 @@ final class RollbackIT extends SdkFixture {
         await().until(() -> state(sender, lastOfPassed) == State.DELIVERED);
         assertThat(passed.texts).isEqualTo(numbers(4));
         await().untilAsserted(() -> assertThat(notPassed.texts).isEqualTo(numbers(2)));
-        assertThat(receiverRefused).succeedsWithin(WAIT).isEqualTo(ErrorCode.CLUSTER_CHANGED);
-        assertThat(senderRefused).succeedsWithin(WAIT).isEqualTo(ErrorCode.CLUSTER_CHANGED);
+        assertThat(receiverRefused).succeedsWithin(PATIENCE).isEqualTo(ErrorCode.CLUSTER_CHANGED);
+        assertThat(senderRefused).succeedsWithin(PATIENCE).isEqualTo(ErrorCode.CLUSTER_CHANGED);
         assertThat(failureOf(onlySends.sendAsync(OutgoingMessage.text("alice", "x"))))
                 .isEqualTo(ErrorCode.CLUSTER_CHANGED);
         assertThat(sender.pending(Optional.of("running")).join().count()).isEqualTo(4);

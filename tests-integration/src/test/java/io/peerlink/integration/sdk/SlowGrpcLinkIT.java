@@ -1,5 +1,7 @@
 package io.peerlink.integration.sdk;
 
+import static io.peerlink.testing.Timeouts.LONG_PATIENCE;
+import static io.peerlink.testing.Timeouts.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.peerlink.client.ClientBuilder;
@@ -32,7 +34,6 @@ import org.junit.jupiter.api.io.TempDir;
 final class SlowGrpcLinkIT extends SdkFixture {
     private static final int BODY_BYTES_MAX = 256 * 1024;
     private static final int PACKET_BYTES = 1_400;
-    private static final Duration LONG_WAIT = Duration.ofMinutes(3);
 
     @RegisterExtension
     static final TestCluster CLUSTER = TestCluster.ofOne();
@@ -68,7 +69,7 @@ final class SlowGrpcLinkIT extends SdkFixture {
         try (ThrottledLink link = link(PACKET_BYTES)) {
             PeerLinkClient slow = connect(behind(link, "up").requestTimeout(Duration.ofSeconds(3)));
 
-            assertThat(slow.sendAsync(body("up", 32_000))).succeedsWithin(WAIT);
+            assertThat(slow.sendAsync(body("up", 32_000))).succeedsWithin(PATIENCE);
             assertKeptItsStream();
         }
     }
@@ -85,11 +86,11 @@ final class SlowGrpcLinkIT extends SdkFixture {
 
             slow.subscribe(message -> received.incrementAndGet());
 
-            await().atMost(LONG_WAIT)
+            await().atMost(LONG_PATIENCE)
                     .until(() ->
                             received.get() == 151 || events.stream().anyMatch(ConnectionEvent.Lost.class::isInstance));
             assertKeptItsStream();
-            assertThat(slow.history("down-sender", 0, 1)).succeedsWithin(LONG_WAIT);
+            assertThat(slow.history("down-sender", 0, 1)).succeedsWithin(LONG_PATIENCE);
             assertKeptItsStream();
         }
     }
@@ -106,7 +107,7 @@ final class SlowGrpcLinkIT extends SdkFixture {
             queue.join().join();
             queue.work(job -> job.reply(job.body(), job.contentType()));
 
-            HistoryMessage reply = boss.request(body("far", BODY_BYTES_MAX), LONG_WAIT);
+            HistoryMessage reply = boss.request(body("far", BODY_BYTES_MAX), LONG_PATIENCE);
 
             assertThat(reply.body()).hasSize(BODY_BYTES_MAX);
             await().until(() -> boss.queue("far").info().join().totals().confirmed() == 1);
@@ -120,7 +121,7 @@ final class SlowGrpcLinkIT extends SdkFixture {
         try (ThrottledLink link = link(32 * 1024)) {
             PeerLinkClient slow = connect(behind(link, "bursts"));
 
-            assertThat(slow.sendAsync(body("bursts", 100_000))).succeedsWithin(LONG_WAIT);
+            assertThat(slow.sendAsync(body("bursts", 100_000))).succeedsWithin(LONG_PATIENCE);
         }
     }
 

@@ -1,5 +1,6 @@
 package io.peerlink.integration.sdk;
 
+import static io.peerlink.testing.Timeouts.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -138,7 +139,7 @@ final class WorkQueueIT extends SdkFixture {
 
         repaired.set(true);
         assertThat(queue.retry(thrown).join()).isEqualTo(1);
-        assertThat(boss.track(thrown).worker()).succeedsWithin(WAIT).isEqualTo("dead-boss");
+        assertThat(boss.track(thrown).worker()).succeedsWithin(PATIENCE).isEqualTo("dead-boss");
         assertThat(boss.track(thrown).states()).isEqualTo(Map.of("dead-boss", Receipt.Kind.DELIVERED));
         assertThat(queue.purge().join()).isEqualTo(1);
         assertThat(state(boss, rejected)).isEqualTo(MessageStatus.State.FAILED);
@@ -157,10 +158,10 @@ final class WorkQueueIT extends SdkFixture {
 
         MessageId id = add(boss, queue, "slow");
 
-        assertThat(boss.track(id).worker()).succeedsWithin(WAIT).isEqualTo("slow-boss");
+        assertThat(boss.track(id).worker()).succeedsWithin(PATIENCE).isEqualTo("slow-boss");
         assertThat(runs)
                 .singleElement()
-                .satisfies(job -> assertThat(job.settled()).succeedsWithin(WAIT));
+                .satisfies(job -> assertThat(job.settled()).succeedsWithin(PATIENCE));
         assertThat(errors).isEmpty();
     }
 
@@ -185,13 +186,13 @@ final class WorkQueueIT extends SdkFixture {
                 // Blocks the session thread, as a pause of the process would.
                 thread.execute(() -> {
                     frozen.countDown();
-                    resume.orTimeout(WAIT.toSeconds(), TimeUnit.SECONDS).join();
+                    resume.orTimeout(PATIENCE.toSeconds(), TimeUnit.SECONDS).join();
                 });
-                assertThat(boss.track(prefetched).worker()).succeedsWithin(WAIT);
+                assertThat(boss.track(prefetched).worker()).succeedsWithin(PATIENCE);
             });
-            assertThat(frozen.await(WAIT.toSeconds(), TimeUnit.SECONDS)).isTrue();
+            assertThat(frozen.await(PATIENCE.toSeconds(), TimeUnit.SECONDS)).isTrue();
             queue.work(job -> {});
-            assertThat(boss.track(prefetched).worker()).succeedsWithin(WAIT).isEqualTo("paused-boss");
+            assertThat(boss.track(prefetched).worker()).succeedsWithin(PATIENCE).isEqualTo("paused-boss");
             // Lets the handler return, so that the worker considers the prefetched job while it is still paused.
             Thread.sleep(200);
             resume.complete(null);
@@ -223,11 +224,11 @@ final class WorkQueueIT extends SdkFixture {
                 started.complete(job);
                 job.aborted().join();
             });
-            assertThat(started).succeedsWithin(WAIT);
-            thread.execute(
-                    () -> resume.orTimeout(WAIT.toSeconds(), TimeUnit.SECONDS).join());
+            assertThat(started).succeedsWithin(PATIENCE);
+            thread.execute(() ->
+                    resume.orTimeout(PATIENCE.toSeconds(), TimeUnit.SECONDS).join());
             queue.work(job -> {});
-            assertThat(boss.track(id).worker()).succeedsWithin(WAIT).isEqualTo("lost-boss");
+            assertThat(boss.track(id).worker()).succeedsWithin(PATIENCE).isEqualTo("lost-boss");
 
             CompletableFuture<?> reply =
                     CompletableFuture.runAsync(() -> started.join().reply("stale"));
@@ -235,7 +236,7 @@ final class WorkQueueIT extends SdkFixture {
 
             assertThat(failureOf(reply)).isEqualTo(ErrorCode.LEASE_LOST);
             assertThat(started.join().aborted())
-                    .succeedsWithin(WAIT)
+                    .succeedsWithin(PATIENCE)
                     .extracting(PeerLinkException::code)
                     .isEqualTo(ErrorCode.LEASE_LOST);
         } finally {
@@ -254,11 +255,11 @@ final class WorkQueueIT extends SdkFixture {
             started.complete(null);
             await().until(() -> queue.info().join().ready() == 2);
         });
-        assertThat(started).succeedsWithin(WAIT);
+        assertThat(started).succeedsWithin(PATIENCE);
 
         worker.close();
 
-        assertThat(worker.stopped()).succeedsWithin(WAIT);
+        assertThat(worker.stopped()).succeedsWithin(PATIENCE);
         assertThat(ids)
                 .map(id -> boss.status(id).join().job().orElseThrow())
                 .map(job -> job.state() + " " + job.attempts())
@@ -274,7 +275,7 @@ final class WorkQueueIT extends SdkFixture {
         // Stays idle for longer than the request timeout.
         Thread.sleep(2_500);
 
-        assertThat(boss.track(add(boss, queue, "late")).worker()).succeedsWithin(WAIT);
+        assertThat(boss.track(add(boss, queue, "late")).worker()).succeedsWithin(PATIENCE);
         assertThat(errors).isEmpty();
         boss.close();
         assertThat(workers)
@@ -300,6 +301,6 @@ final class WorkQueueIT extends SdkFixture {
         assertThat(failureOf(queue.retry(MessageId.parse("other/1")))).isEqualTo(ErrorCode.BAD_ID);
         assertThat(failureOf(boss.track(send(boss, other, "no job")).worker())).isEqualTo(ErrorCode.NOT_A_QUEUE);
         assertThatThrownBy(() -> new WorkOptions(0, 0)).isInstanceOf(IllegalArgumentException.class);
-        assertThat(queue.join()).succeedsWithin(WAIT);
+        assertThat(queue.join()).succeedsWithin(PATIENCE);
     }
 }

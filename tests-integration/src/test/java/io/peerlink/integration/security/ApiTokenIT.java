@@ -3,6 +3,7 @@ package io.peerlink.integration.security;
 import static io.peerlink.protocol.v1.TokenScope.SCOPE_MANAGE;
 import static io.peerlink.protocol.v1.TokenScope.SCOPE_RECEIVE;
 import static io.peerlink.protocol.v1.TokenScope.SCOPE_SEND;
+import static io.peerlink.testing.Timeouts.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -19,6 +20,7 @@ import io.peerlink.cli.local.LocalRouter;
 import io.peerlink.client.admin.ClusterClient;
 import io.peerlink.integration.support.Frames;
 import io.peerlink.integration.support.RawSession;
+import io.peerlink.integration.support.RouterProcesses;
 import io.peerlink.integration.support.TestCluster;
 import io.peerlink.protocol.v1.AccountsGrpc;
 import io.peerlink.protocol.v1.Attach;
@@ -72,6 +74,7 @@ final class ApiTokenIT {
     }
 
     @Test
+    @RouterProcesses(1)
     void aRepeatedSendGetsItsFirstResponseAfterAFailover() throws IOException {
         String alice = register("repeat-alice");
         String bob = register("repeat-bob");
@@ -219,10 +222,9 @@ final class ApiTokenIT {
     }
 
     private String register(String name) {
-        try (ClusterClient cluster = new ClusterClient(TestCluster.PATIENCE)) {
-            await().atMost(TestCluster.PATIENCE)
-                    .until(() ->
-                            cluster.logFormats(CLUSTER.leader().clientAddress()).inForce() == Formats.NEWEST);
+        try (ClusterClient cluster = new ClusterClient(PATIENCE)) {
+            await().until(() ->
+                    cluster.logFormats(CLUSTER.leader().clientAddress()).inForce() == Formats.NEWEST);
         }
         return AccountsGrpc.newBlockingStub(connect().channel())
                 .register(RegisterRequest.newBuilder().setName(name).build())

@@ -1,5 +1,6 @@
 package io.peerlink.integration.security;
 
+import static io.peerlink.testing.Timeouts.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -19,6 +20,7 @@ import io.peerlink.client.admin.InviteCode;
 import io.peerlink.client.admin.InviteInfo;
 import io.peerlink.client.admin.RouterInfo;
 import io.peerlink.client.identity.Identity;
+import io.peerlink.integration.support.RouterProcesses;
 import io.peerlink.integration.support.Scrape;
 import io.peerlink.integration.support.TestCluster;
 import io.peerlink.server.audit.AuditCheck;
@@ -76,7 +78,7 @@ final class AuthorizationIT {
 
     @AfterEach
     void assertRoutersAgree() throws IOException {
-        await("equal digests").atMost(TestCluster.PATIENCE).until(() -> {
+        await("equal digests").until(() -> {
             List<Optional<RouterInfo.StateDigest>> digests = CLUSTER.routers().stream()
                     .map(router -> clusterClient(Optional.of(ANN))
                             .routerWithDigest(router.clientAddress())
@@ -91,11 +93,11 @@ final class AuthorizationIT {
     }
 
     private static ClusterAdmin admin(Optional<Identity> operator) {
-        return new ClusterAdmin(CLUSTER.servers(), TestCluster.PATIENCE, CLUSTER.trust(), operator);
+        return new ClusterAdmin(CLUSTER.servers(), PATIENCE, CLUSTER.trust(), operator);
     }
 
     private static ClusterClient clusterClient(Optional<Identity> operator) {
-        return new ClusterClient(TestCluster.PATIENCE, CLUSTER.trust(), operator);
+        return new ClusterClient(PATIENCE, CLUSTER.trust(), operator);
     }
 
     private static PeerLinkClient client(Identity who, String invite) {
@@ -104,7 +106,7 @@ final class AuthorizationIT {
                 .trust(CLUSTER.trust())
                 .identity(who)
                 .inviteCode(invite)
-                .connectTimeout(TestCluster.PATIENCE)
+                .connectTimeout(PATIENCE)
                 .build();
     }
 
@@ -140,7 +142,7 @@ final class AuthorizationIT {
     }
 
     @Test
-    @Tag("long")
+    @RouterProcesses(1)
     void inviteIsSingleUseAcrossLeaderChanges() {
         assertCannotAttach(Identity.generate("uninvited"), "", ErrorCode.INVITE_NEEDED);
         assertCannotAttach(Identity.generate("uninvited"), "plinv_guess", ErrorCode.INVITE_INVALID);
@@ -205,7 +207,6 @@ final class AuthorizationIT {
     }
 
     @Test
-    @Tag("long")
     void operatorRemovedFromTheFileLosesAccess() throws IOException {
         for (LocalRouter router : CLUSTER.routers()) {
             admin(Optional.of(BEA)).checkpoint(router.clientAddress());
@@ -214,7 +215,6 @@ final class AuthorizationIT {
         Files.writeString(OPERATORS, "operators = [ half a list");
         for (LocalRouter router : CLUSTER.routers()) {
             await("the router rejects the invalid file")
-                    .atMost(TestCluster.PATIENCE)
                     .until(() -> Files.readString(router.log()).contains("keeping the previous operators"));
             admin(Optional.of(BEA)).checkpoint(router.clientAddress());
         }
@@ -222,7 +222,6 @@ final class AuthorizationIT {
         Files.writeString(OPERATORS, "");
         for (LocalRouter router : CLUSTER.routers()) {
             await("bea is gone")
-                    .atMost(TestCluster.PATIENCE)
                     .untilAsserted(() -> assertRefused(
                             () -> admin(Optional.of(BEA)).checkpoint(router.clientAddress()),
                             ErrorCode.OPERATOR_NEEDED));
@@ -244,7 +243,6 @@ final class AuthorizationIT {
                 PeerLinkClient friend = registered("rotates-friend")) {
             own.rotateKey(next).join();
             await("the other session ends")
-                    .atMost(TestCluster.PATIENCE)
                     .until(() -> elsewhere.state() == io.peerlink.client.ConnectionState.REFUSED);
             assertCannotAttach(old, "", ErrorCode.NAME_TAKEN);
             assertCannotAttach(thief, "", ErrorCode.NAME_TAKEN);
@@ -262,9 +260,7 @@ final class AuthorizationIT {
         try (PeerLinkClient own = registered(lost)) {
             own.createGroup("lost-group").join();
             InviteCode code = admin(Optional.of(ANN)).lockPeer("loses-key", HOUR);
-            await("its session ends")
-                    .atMost(TestCluster.PATIENCE)
-                    .until(() -> own.state() == io.peerlink.client.ConnectionState.REFUSED);
+            await("its session ends").until(() -> own.state() == io.peerlink.client.ConnectionState.REFUSED);
             assertCannotAttach(lost, "", ErrorCode.NAME_TAKEN);
             assertCannotAttach(fresh, "plinv_guess", ErrorCode.INVITE_INVALID);
             try (PeerLinkClient again = client(fresh, code.code()).connect()) {
@@ -275,6 +271,7 @@ final class AuthorizationIT {
     }
 
     @Test
+    @RouterProcesses(1)
     void aGroupIsManagedByRole() {
         try (PeerLinkClient alice = registered("role-alice");
                 PeerLinkClient bob = registered("role-bob");

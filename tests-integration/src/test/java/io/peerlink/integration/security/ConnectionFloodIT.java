@@ -11,6 +11,7 @@ import io.peerlink.client.identity.Identity;
 import io.peerlink.integration.support.Frames;
 import io.peerlink.integration.support.RawClients;
 import io.peerlink.integration.support.RawSession;
+import io.peerlink.integration.support.RouterProcesses;
 import io.peerlink.integration.support.Scrape;
 import io.peerlink.integration.support.ServerCertificate;
 import io.peerlink.integration.support.TestCluster;
@@ -41,7 +42,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * registered peers can still attach. The abusive clients use separate source addresses.
  */
 @Tag("parallel")
-@Tag("long")
+@Tag("extended")
+@RouterProcesses(1)
 final class ConnectionFloodIT {
     private static final String HASTY = "127.0.0.2";
     private static final String STALLING = "127.0.0.3";
@@ -122,14 +124,14 @@ final class ConnectionFloodIT {
         double before = rejectedCount();
         // Use small batches. A router that has not yet noticed the closed connections would otherwise count them
         // against its limit.
-        await().atMost(TestCluster.PATIENCE).untilAsserted(() -> {
+        await().untilAsserted(() -> {
             for (int i = 0; i < UNAUTHENTICATED_MAX / 2; i++) {
                 connect(HASTY).close();
             }
             assertThat(rejectedCount() - before).isGreaterThan(CONNECTIONS_AT_ONCE);
         });
         RAW_CLIENTS.assertHonestPairWorks();
-        await("there is room again").atMost(TestCluster.PATIENCE).until(() -> shakesHands(connect(HASTY)));
+        await("there is room again").until(() -> shakesHands(connect(HASTY)));
     }
 
     @Test
@@ -139,8 +141,7 @@ final class ConnectionFloodIT {
             for (int i = 1; i <= 2 * UNAUTHENTICATED_MAX; i++) {
                 silent.add(connect("127.0.1." + i));
             }
-            await().atMost(TestCluster.PATIENCE)
-                    .untilAsserted(
+            await().untilAsserted(
                             () -> assertThat(rejectedCount("unattached")).isGreaterThanOrEqualTo(UNAUTHENTICATED_MAX));
             // Other tests may have used up the registration rate, in which case the SDK retries.
             try (TestPeer late = CLUSTER.peer("newcomers-among-many")) {

@@ -1,5 +1,6 @@
 package io.peerlink.integration.security;
 
+import static io.peerlink.testing.Timeouts.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -15,6 +16,7 @@ import io.peerlink.client.admin.ClusterAdmin;
 import io.peerlink.client.identity.Fingerprint;
 import io.peerlink.client.identity.Identity;
 import io.peerlink.client.identity.KnownPeers;
+import io.peerlink.integration.support.RouterProcesses;
 import io.peerlink.integration.support.ShellProcess;
 import io.peerlink.integration.support.TestCluster;
 import java.io.IOException;
@@ -42,7 +44,6 @@ final class EncryptionIT {
     private static final int OK = 0;
     private static final int FAILED = 1;
     private static final int NOT_AUTHORISED = 7;
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
 
     @RegisterExtension
     static final TestCluster CLUSTER = TestCluster.ofThree();
@@ -67,6 +68,7 @@ final class EncryptionIT {
     }
 
     @Test
+    @RouterProcesses(1)
     void noRouterStoresPlaintextEvenAcrossALeaderKill() {
         List<IncomingMessage> received = new CopyOnWriteArrayList<>();
         List<String> texts = IntStream.range(0, 60)
@@ -83,7 +85,7 @@ final class EncryptionIT {
                     .toList()
                     .forEach(sent -> sent.join());
 
-            await().atMost(PATIENCE).until(() -> received.size() == 61);
+            await().until(() -> received.size() == 61);
             List<HistoryMessage> history =
                     alice.history("seal-alice~seal-bob", 0, 100).join().messages();
             assertThat(history).extracting(HistoryMessage::text).endsWith("unspeakable-59");
@@ -110,8 +112,7 @@ final class EncryptionIT {
 
     /** Repeats the scan if a file disappears, because a compaction has then moved its rows to a file that the scan did not list. */
     private static List<Path> filesWith(String text) {
-        return await().atMost(PATIENCE)
-                .pollDelay(Duration.ZERO)
+        return await().pollDelay(Duration.ZERO)
                 .ignoreExceptionsMatching(
                         e -> e instanceof NoSuchFileException || e.getCause() instanceof NoSuchFileException)
                 .until(() -> scanFiles(text), Objects::nonNull);
@@ -130,7 +131,6 @@ final class EncryptionIT {
     }
 
     @Test
-    @Tag("long")
     void shellMarksSealedMessagesAndReportsAChangedKeyUntilAccepted() {
         try (ShellProcess ida = peerlink("i", "shell", "--id", "ida");
                 ShellProcess max = peerlink("m", "shell", "--id", "max", "--encrypt")) {
@@ -174,7 +174,6 @@ final class EncryptionIT {
     }
 
     @Test
-    @Tag("long")
     void oneShotCommandsSealAndOpen() {
         assertThat(exitCodeOf("one-a", "--id", "una", "register")).isEqualTo(OK);
         assertThat(exitCodeOf("one-b", "--id", "bea", "register")).isEqualTo(OK);
@@ -188,7 +187,6 @@ final class EncryptionIT {
 
     /** The second machine has a copy of the identity key, but not of the encryption key. */
     @Test
-    @Tag("long")
     void oneShotCommandOnAnotherMachineKeepsThePublishedKey() throws IOException {
         assertThat(exitCodeOf("home", "--id", "ron", "register")).isEqualTo(OK);
         Path away = Files.createDirectories(data.resolve("away/peerlink/keys"));
@@ -231,7 +229,6 @@ final class EncryptionIT {
     }
 
     @Test
-    @Tag("long")
     void rotatedKeyIsReportedToPeersThatPinnedTheOldOne() throws IOException {
         assertThat(exitCodeOf("turn-a", "--id", "tea", "register")).isEqualTo(OK);
         assertThat(exitCodeOf("turn-b", "--id", "teo", "register")).isEqualTo(OK);

@@ -67,8 +67,7 @@ final class EndedWaitsIT {
         List<Waits> waits = new ArrayList<>();
         try {
             CLUSTER.routers().forEach(router -> waits.add(new Waits(user.at(router), router, name)));
-            await().atMost(TestCluster.PATIENCE)
-                    .until(() -> silent.get("/v1/inbox").objects("items").size() == 1 + 3 * waits.size());
+            await().until(() -> silent.get("/v1/inbox").objects("items").size() == 1 + 3 * waits.size());
 
             WebResponse ended = switch (end) {
                 case SUSPENSION -> operator.put("/v1/peers/" + name + "/suspension", "");

@@ -1,5 +1,6 @@
 package io.peerlink.integration.security;
 
+import static io.peerlink.testing.Timeouts.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
@@ -238,7 +239,7 @@ final class GovernanceIT {
                 PeerLinkClient user = javaUser(CLUB, name, "7").connect()) {
             assertThat(api.backEnd("club").suspendUser("7").join()).isEqualTo(name);
 
-            await().atMost(TestCluster.PATIENCE).until(() -> user.state() == ConnectionState.REFUSED);
+            await().until(() -> user.state() == ConnectionState.REFUSED);
             assertThat(failure(() -> user.send(OutgoingMessage.text(name, "refused")))
                             .code())
                     .isEqualTo(ErrorCode.SUSPENDED);
@@ -253,7 +254,7 @@ final class GovernanceIT {
         try (PeerLinkClient user = javaUser(CLUB, name, "7").connect()) {
             CompletableFuture<String> received = new CompletableFuture<>();
             user.subscribe(message -> received.complete(message.text()));
-            assertThat(received).succeedsWithin(TestCluster.PATIENCE).isEqualTo("waited");
+            assertThat(received).succeedsWithin(PATIENCE).isEqualTo("waited");
 
             MessageId sent = user.send(OutgoingMessage.text(name, "first")).id();
             for (PeerLinkException refusal : List.of(
@@ -327,7 +328,6 @@ final class GovernanceIT {
     }
 
     @Test
-    @Tag("long")
     void theCommandLineServesABackEndAnOperatorAndAUserWithADerivedName() throws Exception {
         Map<String, String> api =
                 Map.of("PEERLINK_TOKEN", backEnd("cli-api", "club").token());
@@ -378,7 +378,7 @@ final class GovernanceIT {
     }
 
     private static ClusterAdmin admin() {
-        return new ClusterAdmin(CLUSTER.servers(), TestCluster.PATIENCE, CLUSTER.trust(), Optional.of(OPERATOR));
+        return new ClusterAdmin(CLUSTER.servers(), PATIENCE, CLUSTER.trust(), Optional.of(OPERATOR));
     }
 
     private static PeerLinkClient javaBackEnd(String name, String issuer) {

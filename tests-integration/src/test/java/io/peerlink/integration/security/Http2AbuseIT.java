@@ -18,6 +18,7 @@ import io.peerlink.client.identity.Identity;
 import io.peerlink.integration.support.Frames;
 import io.peerlink.integration.support.HonestPair;
 import io.peerlink.integration.support.RawHttp2;
+import io.peerlink.integration.support.RouterProcesses;
 import io.peerlink.integration.support.Scrape;
 import io.peerlink.integration.support.TestCluster;
 import io.peerlink.protocol.v1.Challenge;
@@ -38,7 +39,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The router closes connections that abuse HTTP/2. A well-behaved pair keeps its connections, and the abuse does not flood the log. */
-@Tag("long")
+@Tag("extended")
+@RouterProcesses(1)
 final class Http2AbuseIT {
     private static final String SESSION = "/peerlink.v1.Router/Session";
     private static final int CALLS = 20;

@@ -1,5 +1,6 @@
 package io.peerlink.integration.security;
 
+import static io.peerlink.testing.Timeouts.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -80,10 +81,9 @@ final class JwtIT {
 
     @BeforeEach
     void awaitFormat() {
-        try (ClusterClient cluster = new ClusterClient(TestCluster.PATIENCE)) {
-            await().atMost(TestCluster.PATIENCE)
-                    .until(() ->
-                            cluster.logFormats(CLUSTER.leader().clientAddress()).inForce() == Formats.NEWEST);
+        try (ClusterClient cluster = new ClusterClient(PATIENCE)) {
+            await().until(() ->
+                    cluster.logFormats(CLUSTER.leader().clientAddress()).inForce() == Formats.NEWEST);
         }
     }
 
@@ -176,7 +176,7 @@ final class JwtIT {
         RawSession session = attach("locked", jwt);
         String minted = createToken(jwt, TokenScope.SCOPE_SEND).getToken();
 
-        String code = new ClusterAdmin(CLUSTER.servers(), TestCluster.PATIENCE)
+        String code = new ClusterAdmin(CLUSTER.servers(), PATIENCE)
                 .lockPeer("locked", Duration.ofHours(1))
                 .code();
 
@@ -198,7 +198,6 @@ final class JwtIT {
     }
 
     @Test
-    @Tag("long")
     void theSdkResumesWithAFreshJwtAndLosesNothing() {
         AtomicInteger calls = new AtomicInteger();
         Supplier<String> supplier = () -> switch (calls.incrementAndGet()) {
@@ -217,15 +216,14 @@ final class JwtIT {
                 sent.add(text);
                 client.send(OutgoingMessage.text("sdk", text));
             } while (calls.get() < 4);
-            await().atMost(TestCluster.PATIENCE).until(() -> received.size() >= sent.size());
+            await().until(() -> received.size() >= sent.size());
         }
 
         assertThat(received).isEqualTo(sent);
         try (PeerLinkClient refused = client("sdk", () -> SHOP.expired("sdk")).build()) {
-            await().atMost(TestCluster.PATIENCE)
-                    .untilAsserted(() -> assertThatThrownBy(() -> refused.awaitAttached(Duration.ofMillis(1)))
-                            .isInstanceOf(PeerLinkException.class)
-                            .hasMessageContaining("expired"));
+            await().untilAsserted(() -> assertThatThrownBy(() -> refused.awaitAttached(Duration.ofMillis(1)))
+                    .isInstanceOf(PeerLinkException.class)
+                    .hasMessageContaining("expired"));
         }
     }
 
@@ -238,14 +236,13 @@ final class JwtIT {
         };
 
         try (PeerLinkClient client = client("patient", supplier).build()) {
-            client.awaitAttached(TestCluster.PATIENCE);
+            client.awaitAttached(PATIENCE);
         }
 
         assertThat(Duration.ofNanos(callNanos.get(4) - callNanos.get(0))).isGreaterThan(Duration.ofSeconds(1));
     }
 
     @Test
-    @Tag("long")
     void aWorkerOutlivesItsJwts() {
         AtomicInteger calls = new AtomicInteger();
         Supplier<String> supplier =
@@ -259,7 +256,7 @@ final class JwtIT {
                     client.sendAsync(OutgoingMessage.text("renewed-q", "next").withoutReceipts()));
             client.send(OutgoingMessage.text("renewed-q", "first"));
 
-            await().atMost(TestCluster.PATIENCE).until(() -> calls.get() > 3);
+            await().until(() -> calls.get() > 3);
 
             assertThat(List.of(worker.stopped(), idle.stopped())).noneMatch(CompletableFuture::isDone);
         }

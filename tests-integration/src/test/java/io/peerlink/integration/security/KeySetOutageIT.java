@@ -4,6 +4,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.sun.net.httpserver.HttpServer;
 import io.peerlink.cli.local.LocalRouter;
+import io.peerlink.integration.support.RouterProcesses;
 import io.peerlink.integration.support.TestCluster;
 import io.peerlink.integration.support.TestIssuer;
 import io.peerlink.integration.support.web.WebClient;
@@ -19,8 +20,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The leader dies while the login provider is down. */
-@Tag("long")
+@Tag("extended")
 @Tag("parallel")
+// A router logs its keys on a pool that the routers of one JVM would share.
+@RouterProcesses(3)
 final class KeySetOutageIT {
     private static final TestIssuer SHOP = new TestIssuer("shop");
     private static final HttpServer PROVIDER = serve(SHOP.keySet());
@@ -40,8 +43,7 @@ final class KeySetOutageIT {
     void theNewLeaderHasTheKeys() {
         WebClient.of(CLUSTER.leader()).as(SHOP.valid("before")).get("/v1/me").expect(200);
         for (LocalRouter router : CLUSTER.routers()) {
-            await().atMost(TestCluster.PATIENCE)
-                    .until(() -> Files.readString(router.log()).contains("signature keys of JWT issuer shop"));
+            await().until(() -> Files.readString(router.log()).contains("signature keys of JWT issuer shop"));
         }
         PROVIDER.stop(0);
 

@@ -1,5 +1,6 @@
 package io.peerlink.integration.security;
 
+import static io.peerlink.testing.Timeouts.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
@@ -63,7 +64,7 @@ final class OperatorTokenIT {
             .with("webhooks.allow = [\"http://127.0.0.1:1\"]");
 
     private final ClusterAdmin withKey =
-            new ClusterAdmin(CLUSTER.servers(), TestCluster.PATIENCE, RouterTrust.plainText(), Optional.of(ANN));
+            new ClusterAdmin(CLUSTER.servers(), PATIENCE, RouterTrust.plainText(), Optional.of(ANN));
 
     @AfterAll
     static void deleteTheKey() throws IOException {
@@ -77,14 +78,14 @@ final class OperatorTokenIT {
     @Test
     void oneTokenWorksAtEveryRouterAndIsAuditedByName() throws IOException {
         OperatorToken token = withKey.createToken(HOUR);
-        ClusterAdmin admin = new ClusterAdmin(CLUSTER.servers(), TestCluster.PATIENCE, RouterTrust.plainText(), token);
+        ClusterAdmin admin = new ClusterAdmin(CLUSTER.servers(), PATIENCE, RouterTrust.plainText(), token);
 
         admin.createInvite(Optional.of("by-token"), HOUR);
 
         assertThat(admin.invites())
                 .singleElement()
                 .satisfies(invite -> assertThat(invite.operator()).isEqualTo("ann"));
-        try (ClusterClient cluster = new ClusterClient(TestCluster.PATIENCE, RouterTrust.plainText(), token)) {
+        try (ClusterClient cluster = new ClusterClient(PATIENCE, RouterTrust.plainText(), token)) {
             for (LocalRouter router : CLUSTER.routers()) {
                 assertThat(cluster.router(router.clientAddress()).routerId()).isEqualTo(router.id());
                 assertThat(Files.readString(router.log())).doesNotContain("plo_");
@@ -141,7 +142,7 @@ final class OperatorTokenIT {
     @Test
     void aReadOnlyOperatorSeesOnlyTheOriginOfAWebhook() {
         ClusterAdmin viewer =
-                new ClusterAdmin(CLUSTER.servers(), TestCluster.PATIENCE, RouterTrust.plainText(), Optional.of(VIEWER));
+                new ClusterAdmin(CLUSTER.servers(), PATIENCE, RouterTrust.plainText(), Optional.of(VIEWER));
         try (TestPeer owner = CLUSTER.peer("hooked")) {
             owner.client()
                     .webhook()
@@ -158,7 +159,7 @@ final class OperatorTokenIT {
     @Test
     void aReadOnlyOperatorCanMakeOnlyTheCallsThatChangeNothing(@TempDir Path backup) {
         ClusterAdmin viewer =
-                new ClusterAdmin(CLUSTER.servers(), TestCluster.PATIENCE, RouterTrust.plainText(), Optional.of(VIEWER));
+                new ClusterAdmin(CLUSTER.servers(), PATIENCE, RouterTrust.plainText(), Optional.of(VIEWER));
         String token = viewer.createToken(HOUR).secret();
         List<MethodDescriptor<?, ?>> calls =
                 new ArrayList<>(AdministrationGrpc.getServiceDescriptor().getMethods());
@@ -214,7 +215,6 @@ final class OperatorTokenIT {
     }
 
     @Test
-    @Tag("long")
     void theConsoleCommandPrintsASignInLink() throws Exception {
         String base = "https://peerlink.example.com";
         String link = console("--operator", "ann", "--ttl", "10m", "--url", base + "/")
@@ -225,7 +225,7 @@ final class OperatorTokenIT {
         assertThat(link).startsWith(base + "/#operator=plo_");
         OperatorToken token = OperatorToken.of(link.substring(link.indexOf('=') + 1));
         assertThat(token.expiresAt()).isBetween(Instant.now(), Instant.now().plus(Duration.ofMinutes(10)));
-        try (ClusterClient cluster = new ClusterClient(TestCluster.PATIENCE, RouterTrust.plainText(), token)) {
+        try (ClusterClient cluster = new ClusterClient(PATIENCE, RouterTrust.plainText(), token)) {
             LocalRouter router = CLUSTER.follower();
             assertThat(cluster.router(router.clientAddress()).routerId()).isEqualTo(router.id());
         }

@@ -99,8 +99,7 @@ final class PersonalDataIT {
         Map<String, List<String>> storedBefore = storedMarkers();
 
         web.put("/v1/cluster/erasures/writer", "{'now':true}").expect(202);
-        await().atMost(TestCluster.PATIENCE)
-                .pollInterval(Duration.ofMillis(200))
+        await().pollInterval(Duration.ofMillis(200))
                 .until(() ->
                         web.get("/v1/cluster/erasures/writer").text("state").equals("PURGED"));
 

@@ -1,5 +1,6 @@
 package io.peerlink.integration.security;
 
+import static io.peerlink.testing.Timeouts.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
@@ -28,12 +29,13 @@ import io.peerlink.client.PeerLinkException;
 import io.peerlink.client.RouterTrust;
 import io.peerlink.client.admin.RouterInfo;
 import io.peerlink.client.identity.Identity;
+import io.peerlink.integration.support.Clusters;
 import io.peerlink.integration.support.Distribution;
 import io.peerlink.integration.support.Frames;
 import io.peerlink.integration.support.RawCall;
 import io.peerlink.integration.support.RawSession;
+import io.peerlink.integration.support.RouterProcesses;
 import io.peerlink.integration.support.ServerCertificate;
-import io.peerlink.integration.support.TestCluster;
 import io.peerlink.integration.support.Tools;
 import io.peerlink.integration.torture.environment.Environment;
 import io.peerlink.protocol.v1.Attach;
@@ -69,10 +71,10 @@ import org.junit.jupiter.api.io.TempDir;
  * error code and leaves the state digest unchanged.
  */
 @Tag("parallel")
-@Tag("long")
+@Tag("extended")
+@RouterProcesses(4)
 final class RemoteAccessIT {
     private static final int ROUTERS = 3;
-    private static final Duration PATIENCE = TestCluster.PATIENCE;
     private static final Identity OPERATOR = Identity.generate("operator");
     private static final String CONFIG = "access { registration = open, " + OperatorEntry.of(OPERATOR)
             + " }\nraft { election-timeout-min = 1s, election-timeout-max = 2s }\ntick = 1m\ntls.min-version = \"1.2\"\n";
@@ -106,8 +108,7 @@ final class RemoteAccessIT {
                 .trusting(trust)
                 .operatedBy(OPERATOR);
         running = cluster;
-        cluster.start();
-        cluster.awaitLeader(PATIENCE);
+        Clusters.start(cluster);
     }
 
     @AfterAll
@@ -131,7 +132,7 @@ final class RemoteAccessIT {
     /** Returns the routers' content digest once two consecutive polls agree, so that no earlier request is still in flight. */
     private static String content() {
         List<Set<String>> looks = new ArrayList<>(List.of(Set.of()));
-        await().atMost(PATIENCE).until(() -> {
+        await().until(() -> {
             Set<String> last = looks.get(looks.size() - 1);
             looks.add(cluster().digests().stream()
                     .flatMap(info -> info.digest().stream())
@@ -205,9 +206,12 @@ final class RemoteAccessIT {
     void withoutTlsTheRouterWarnsAndRegistrationNeedsAnInvite() throws IOException {
         RouterPlacement place = Objects.requireNonNull(ground).place(0, Map.of());
         try (LocalCluster open = LocalCluster.prepare(
-                Distribution.home(), directory.resolve("insecure"), List.of(place), "insecure = true")) {
-            open.start();
-            LocalRouter router = open.awaitLeader(PATIENCE);
+                        Distribution.home(),
+                        directory.resolve("insecure"),
+                        List.of(place),
+                        "insecure = true\naccess { " + OperatorEntry.of(OPERATOR) + " }")
+                .operatedBy(OPERATOR)) {
+            LocalRouter router = Clusters.start(open);
 
             assertThat(refusal(Identity.generate("stranger"), RouterTrust.plainText(), open.servers()))
                     .isEqualTo(ErrorCode.INVITE_NEEDED);
@@ -304,7 +308,7 @@ final class RemoteAccessIT {
             before = session.attach(who, certificate());
         }
         try (RawSession other = open()) {
-            await().atMost(PATIENCE).until(() -> isRefused(other, before.getSessionToken()));
+            await().until(() -> isRefused(other, before.getSessionToken()));
             leavesNoTrace(
                     () -> assertThat(isRefused(other, before.getSessionToken())).isTrue());
         }

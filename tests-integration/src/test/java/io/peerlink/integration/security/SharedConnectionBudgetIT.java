@@ -14,7 +14,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** {@code limits.sessions} bounds the sessions, so they must not use up the memory budget for unfinished requests. */
 @Tag("parallel")
-@Tag("long")
+@Tag("extended")
 final class SharedConnectionBudgetIT {
     @RegisterExtension
     static final TestCluster CLUSTER = TestCluster.ofOne().with("connections.half-request-bytes = 256 KiB");

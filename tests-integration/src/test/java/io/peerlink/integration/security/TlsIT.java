@@ -1,5 +1,6 @@
 package io.peerlink.integration.security;
 
+import static io.peerlink.testing.Timeouts.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
@@ -23,6 +24,7 @@ import io.peerlink.integration.support.NodeClient;
 import io.peerlink.integration.support.OpsFiles;
 import io.peerlink.integration.support.RawCall;
 import io.peerlink.integration.support.RawSession;
+import io.peerlink.integration.support.RouterProcesses;
 import io.peerlink.integration.support.Scrape;
 import io.peerlink.integration.support.ServerCertificate;
 import io.peerlink.integration.support.ShellProcess;
@@ -61,7 +63,7 @@ final class TlsIT {
                 .servers(CLUSTER.servers())
                 .trust(trust)
                 .identity(Identity.generate("refused"))
-                .connectTimeout(TestCluster.PATIENCE)
+                .connectTimeout(PATIENCE)
                 .build()) {
             PeerLinkException refused = catchThrowableOfType(PeerLinkException.class, client::connect);
             assertThat(refused).isNotNull();
@@ -72,7 +74,7 @@ final class TlsIT {
     }
 
     @Test
-    @Tag("long")
+    @RouterProcesses(1)
     void shellsExchangeMessagesAcrossALeaderKill() {
         String authority = CLUSTER.authority().toString();
         try (ShellProcess ann = ShellProcess.start(CLUSTER.servers(), data, "--ca", authority, "shell", "--id", "ann");
@@ -138,7 +140,6 @@ final class TlsIT {
     }
 
     @Test
-    @Tag("long")
     void certificateIsPinnedOnFirstUse() throws IOException {
         Path file = data.resolve("peerlink/known_routers");
         String leader = CLUSTER.leader().clientAddress();
@@ -195,7 +196,6 @@ final class TlsIT {
     }
 
     @Test
-    @Tag("long")
     void onlyRoutersGetThroughToTheRaftPort() {
         RawCall.assertRaftPortIsForRouters(CLUSTER.leader().raftAddress(), CLUSTER.shown());
         try (TestPeer peer = CLUSTER.peer("beside-strangers")) {
@@ -205,7 +205,7 @@ final class TlsIT {
     }
 
     @Test
-    @Tag("long")
+    @RouterProcesses(1)
     void newCertificatesAreLoadedWithoutARestart() throws IOException, GeneralSecurityException {
         try (HonestPair honest = HonestPair.attach(CLUSTER)) {
             CLUSTER.renewCertificates();
@@ -214,8 +214,7 @@ final class TlsIT {
 
             Files.writeString(CLUSTER.shown().resolve("raft.pem"), "not a certificate");
             for (LocalRouter router : CLUSTER.routers()) {
-                await().atMost(TestCluster.PATIENCE)
-                        .until(() -> Files.readString(router.log()).contains("keeping the previous certificate"));
+                await().until(() -> Files.readString(router.log()).contains("keeping the previous certificate"));
             }
             honest.assertTalk();
 
@@ -249,7 +248,7 @@ final class TlsIT {
         ByteString forClients = ServerCertificate.in(CLUSTER.shown().resolve("router.pem"));
         ByteString forRouters = ServerCertificate.in(CLUSTER.shown().resolve("raft.pem"));
         for (LocalRouter router : CLUSTER.routers()) {
-            await().atMost(Duration.ofSeconds(30)).untilAsserted(() -> {
+            await().untilAsserted(() -> {
                 assertThat(ServerCertificate.at(router.clientAddress())).isEqualTo(forClients);
                 assertThat(ServerCertificate.at(router.raftAddress())).isEqualTo(forRouters);
             });

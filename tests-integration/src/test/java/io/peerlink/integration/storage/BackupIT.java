@@ -1,5 +1,6 @@
 package io.peerlink.integration.storage;
 
+import static io.peerlink.testing.Timeouts.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -17,7 +18,9 @@ import io.peerlink.client.Receipt;
 import io.peerlink.client.admin.BackupInfo;
 import io.peerlink.client.admin.ClusterAdmin;
 import io.peerlink.client.identity.Identity;
+import io.peerlink.integration.support.Clusters;
 import io.peerlink.integration.support.Distribution;
+import io.peerlink.integration.support.RouterProcesses;
 import io.peerlink.integration.support.ShellProcess;
 import io.peerlink.integration.support.SteadyLoad;
 import io.peerlink.integration.support.TestCluster;
@@ -31,7 +34,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -47,13 +49,13 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A backup of a running cluster is restored as a new cluster, where all peers continue with their keys. */
 @Tag("parallel")
-@Tag("long")
+@Tag("extended")
+@RouterProcesses(6)
 final class BackupIT {
     private static final int OK = 0;
     private static final int FAILED = 1;
     private static final int NOT_FOUND = 3;
     private static final int CONFLICT = 4;
-    private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
     @RegisterExtension
     static final TestCluster CLUSTER = TestCluster.ofThree();
@@ -65,7 +67,7 @@ final class BackupIT {
         return PeerLinkClient.builder()
                 .servers(servers)
                 .identity(identity)
-                .connectTimeout(TIMEOUT)
+                .connectTimeout(PATIENCE)
                 .build()
                 .connect();
     }
@@ -96,7 +98,7 @@ final class BackupIT {
             before = deliverOne(alice, bob);
             load.awaitMore(50);
             sendOne(alice);
-            ofLeader = new ClusterAdmin(CLUSTER.servers(), TIMEOUT).backup(scratch.resolve("leader"));
+            ofLeader = new ClusterAdmin(CLUSTER.servers(), PATIENCE).backup(scratch.resolve("leader"));
             assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(scratch.resolve("leader"))))
                     .isEqualTo("rwx------");
             String follower = CLUSTER.follower().id();
@@ -119,13 +121,11 @@ final class BackupIT {
                     .as("once more")
                     .matches(again ->
                             again.exitStatus() == CONFLICT && again.output().contains("data of router n1"));
-            restored.start();
-            restored.awaitLeader(TestCluster.PATIENCE);
+            Clusters.start(restored);
             for (LocalRouter router : restored.routers()) {
-                await().atMost(TestCluster.PATIENCE)
-                        .until(() -> restored.info(router, false)
-                                .filter(info -> info.log().applied() > ofLeader.index())
-                                .isPresent());
+                await().until(() -> restored.info(router, false)
+                        .filter(info -> info.log().applied() > ofLeader.index())
+                        .isPresent());
             }
             assertPeersContinue(alice, bob, restored.servers(), before, cursor);
         }
@@ -140,7 +140,7 @@ final class BackupIT {
             recipient.subscribe(message -> {});
             MessageId sent =
                     sender.send(OutgoingMessage.text("backup-bob", "before")).id();
-            await().atMost(TestCluster.PATIENCE).until(() -> !receipts.isEmpty());
+            await().until(() -> !receipts.isEmpty());
             return sent;
         }
     }
@@ -166,7 +166,7 @@ final class BackupIT {
         return PeerLinkClient.builder()
                 .servers(servers)
                 .identity(identity)
-                .connectTimeout(TIMEOUT)
+                .connectTimeout(PATIENCE)
                 .cursorStore(CursorStore.file(cursor))
                 .build()
                 .connect();
@@ -179,7 +179,7 @@ final class BackupIT {
                 PeerLinkClient recipient = attach(bob, CLUSTER.servers(), cursor)) {
             sender.send(OutgoingMessage.text("backup-bob", "lost"));
             recipient.subscribe(messages::add);
-            await().atMost(TestCluster.PATIENCE).until(() -> messages.size() == 2);
+            await().until(() -> messages.size() == 2);
         }
     }
 
@@ -199,7 +199,6 @@ final class BackupIT {
             try (PeerLinkClient recipient = attach(bob, servers, cursor)) {
                 recipient.subscribe(messages::add);
                 await("new messages that reuse lost sequences are delivered")
-                        .atMost(TestCluster.PATIENCE)
                         .until(() -> receipts.stream().anyMatch(receipt -> receipt.spans(after)));
             }
             assertThat(messages.stream().map(IncomingMessage::text)).containsExactly("just before", "after");
@@ -229,11 +228,11 @@ final class BackupIT {
                         CLUSTER.info(CLUSTER.leaderOtherThan(deposed)).log().applied();
             }
             CLUSTER.resume(deposed);
-            Long answered = asked.exceptionally(refusal -> Long.MAX_VALUE).get(30, TimeUnit.SECONDS);
+            Long answered = asked.exceptionally(refusal -> Long.MAX_VALUE).get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
             assertThat(answered)
                     .as("the position of any backup from the deposed leader")
                     .isGreaterThanOrEqualTo(acknowledged);
-            assertThat(new ClusterAdmin(CLUSTER.servers(), TIMEOUT)
+            assertThat(new ClusterAdmin(CLUSTER.servers(), PATIENCE)
                             .backup(scratch.resolve("soon"))
                             .index())
                     .isGreaterThanOrEqualTo(acknowledged);
@@ -245,7 +244,6 @@ final class BackupIT {
     @Test
     void invalidOrMismatchedBackupIsRefusedWithoutChanges() throws Exception {
         await("there is something to back up")
-                .atMost(TestCluster.PATIENCE)
                 .until(() -> CLUSTER.info(CLUSTER.leader()).log().applied() > 1);
         Path backup = scratch.resolve("taken");
         assertThat(backup(backup)).endsWith(" everything acknowledged before");
@@ -277,12 +275,11 @@ final class BackupIT {
         LocalCluster found = LocalCluster.prepare(Distribution.home(), scratch.resolve("found"), 1, "");
         LocalRouter begun = found.routers().get(0);
         try (lost) {
-            lost.start();
-            lost.awaitLeader(TestCluster.PATIENCE);
+            Clusters.start(lost);
             attach(bob, lost.servers()).close();
             try (PeerLinkClient sender = attach(alice, lost.servers())) {
                 sender.send(OutgoingMessage.text("left-bob", "in a checkpoint"));
-                new ClusterAdmin(lost.servers(), TIMEOUT)
+                new ClusterAdmin(lost.servers(), PATIENCE)
                         .checkpoint(lost.routers().get(0).clientAddress());
                 sender.send(OutgoingMessage.text("left-bob", "in the log alone"));
             }
@@ -291,12 +288,11 @@ final class BackupIT {
         Restored done = restore(lost.routers().get(0).data(), begun);
         assertThat(done.exitStatus()).as(done.output()).isEqualTo(OK);
         try (found) {
-            found.start();
-            found.awaitLeader(TestCluster.PATIENCE);
+            Clusters.start(found);
             Queue<String> messages = new ConcurrentLinkedQueue<>();
             try (PeerLinkClient recipient = attach(bob, found.servers())) {
                 recipient.subscribe(message -> messages.add(message.text()));
-                await().atMost(TestCluster.PATIENCE).until(() -> messages.size() == 2);
+                await().until(() -> messages.size() == 2);
             }
             assertThat(messages).containsExactly("in a checkpoint", "in the log alone");
         }

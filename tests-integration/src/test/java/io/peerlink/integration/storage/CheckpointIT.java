@@ -1,5 +1,6 @@
 package io.peerlink.integration.storage;
 
+import static io.peerlink.testing.Timeouts.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -7,6 +8,7 @@ import io.peerlink.cli.local.LocalRouter;
 import io.peerlink.client.OutgoingMessage;
 import io.peerlink.client.admin.ClusterAdmin;
 import io.peerlink.client.admin.RouterInfo.RouterAddress;
+import io.peerlink.integration.support.RouterProcesses;
 import io.peerlink.integration.support.SteadyLoad;
 import io.peerlink.integration.support.TestCluster;
 import io.peerlink.integration.support.TestPeer;
@@ -30,9 +32,9 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The log is purged after each checkpoint, so routers recover from their own checkpoint or from the leader's. */
 @Tag("parallel")
-@Order(1)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-@Tag("long")
+@Tag("extended")
+@RouterProcesses(3)
 public final class CheckpointIT {
     private static final long CHECKPOINT_ENTRIES = 100;
     private static final int SEVERAL = 4;
@@ -78,7 +80,6 @@ public final class CheckpointIT {
                     .filter(router -> !router.id().equals(away.id()))
                     .toList();
             others.forEach(router -> await("the log of " + router.id() + " is cut beyond " + seenByTheDead)
-                    .atMost(TestCluster.PATIENCE)
                     .until(() -> firstLogIndex(router) > seenByTheDead));
             CLUSTER.start(away);
             load.awaitMore(30);
@@ -100,19 +101,14 @@ public final class CheckpointIT {
         LocalRouter lost = CLUSTER.follower();
         CLUSTER.kill(lost);
         CLUSTER.forget(lost);
-        await("the leader's log is purged")
-                .atMost(TestCluster.PATIENCE)
-                .until(() -> firstLogIndex(CLUSTER.leader()) > 0);
+        await("the leader's log is purged").until(() -> firstLogIndex(CLUSTER.leader()) > 0);
         long start = System.nanoTime();
         LocalRouter newcomer = CLUSTER.prepareSuccessor(lost, "n4");
         newcomer.join();
-        await("the new router answers")
-                .atMost(TestCluster.PATIENCE)
-                .until(() -> CLUSTER.find(newcomer).isPresent());
-        new ClusterAdmin(CLUSTER.servers(), TestCluster.PATIENCE)
+        await("the new router answers").until(() -> CLUSTER.find(newcomer).isPresent());
+        new ClusterAdmin(CLUSTER.servers(), PATIENCE)
                 .replace(lost.id(), new RouterAddress(newcomer.id(), newcomer.clientAddress(), newcomer.raftAddress()));
         await("the new router has caught up")
-                .atMost(TestCluster.PATIENCE)
                 .until(() -> CLUSTER.info(newcomer).log().applied()
                         >= CLUSTER.info(CLUSTER.leader()).log().committed());
         Duration took = Duration.ofNanos(System.nanoTime() - start);
@@ -146,7 +142,6 @@ public final class CheckpointIT {
 
     private static void awaitCheckpointAfter(LocalRouter router, long index) {
         await("checkpoint of " + router.id() + " beyond " + index)
-                .atMost(TestCluster.PATIENCE)
                 .until(() -> CLUSTER.info(router).log().checkpoint() > index);
     }
 

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The leader sends a checkpoint on a connection of its own, which must use the Raft port's TLS settings. */
 @Tag("parallel")
-@Tag("long")
+@Tag("extended")
 final class CheckpointOverTlsIT {
     @RegisterExtension
     static final TestCluster CLUSTER =
@@ -21,14 +21,14 @@ final class CheckpointOverTlsIT {
     @Test
     void aFollowerBehindThePurgedLogCatchesUp() {
         LocalRouter away = CLUSTER.follower();
-        CLUSTER.kill(away);
+        away.stop();
         LocalRouter leader = CLUSTER.leader();
         long stoppedAt = CLUSTER.info(leader).log().committed();
         try (TestPeer alice = CLUSTER.peer("alice");
                 TestPeer bob = CLUSTER.peer("bob")) {
             OutgoingMessage message = OutgoingMessage.text(bob.name(), "x".repeat(20_000));
             bob.leave();
-            await().atMost(TestCluster.PATIENCE).until(() -> {
+            await().until(() -> {
                 for (int i = 0; i < 20; i++) {
                     alice.client().send(message);
                 }

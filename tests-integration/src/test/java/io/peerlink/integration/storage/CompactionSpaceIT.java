@@ -17,7 +17,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * A router whose tables fill the disk stops accepting messages early enough that a compaction cannot take the free space below {@code
  * disk-free-min}.
  */
-@Tag("long")
+@Tag("extended")
 final class CompactionSpaceIT extends SdkFixture {
     private static final long MIB = 1 << 20;
     private static final long ROOM = 512 * MIB;

@@ -1,11 +1,13 @@
 package io.peerlink.integration.storage;
 
+import static io.peerlink.testing.Timeouts.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.peerlink.cli.local.LocalRouter;
 import io.peerlink.client.admin.ClusterAdmin;
 import io.peerlink.integration.support.Distribution;
+import io.peerlink.integration.support.RouterProcesses;
 import io.peerlink.integration.support.TestCluster;
 import io.peerlink.integration.support.TestPeer;
 import java.io.IOException;
@@ -21,7 +23,6 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -30,8 +31,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** A router with damaged data refuses to start and names the file. An incomplete last entry is truncated, and the router logs that. */
 @Tag("parallel")
-@Order(1)
-@Tag("long")
+@Tag("extended")
+@RouterProcesses(1)
 final class CorruptDataIT {
     private static final int EXIT_DAMAGED = 74;
     private static final String CLOSED = "log_\\d+-\\d+";
@@ -94,11 +95,12 @@ final class CorruptDataIT {
     /** Creates five terms and therefore four closed segments, and stops the router. The newest checkpoint covers the first two segments. */
     @BeforeAll
     static void fill() throws IOException {
-        LocalRouter filled = CLUSTER.routers().get(0);
+        CLUSTER.startAll();
+        LocalRouter filled = CLUSTER.leader();
         for (int term = 0; term < 4; term++) {
             sendSome("damage" + term);
             if (term == 2) {
-                new ClusterAdmin(CLUSTER.servers(), TestCluster.PATIENCE).checkpoint(filled.clientAddress());
+                new ClusterAdmin(CLUSTER.servers(), PATIENCE).checkpoint(filled.clientAddress());
             }
             CLUSTER.kill(filled);
             CLUSTER.start(filled);
@@ -139,7 +141,7 @@ final class CorruptDataIT {
 
         assertThat(doctor()).contains("fail").contains(name).contains("cluster replace");
         router.start();
-        await("it ends").atMost(TestCluster.PATIENCE).until(() -> !router.isRunning());
+        await("it ends").until(() -> !router.isRunning());
         assertThat(router.exitStatus()).isEqualTo(EXIT_DAMAGED);
         assertThat(lastLines()).contains("DAMAGED").contains(name).contains("cluster replace");
     }

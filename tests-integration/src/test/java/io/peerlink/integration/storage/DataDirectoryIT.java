@@ -6,8 +6,9 @@ import static org.awaitility.Awaitility.await;
 import io.peerlink.cli.local.LocalCluster;
 import io.peerlink.cli.local.LocalRouter;
 import io.peerlink.cli.local.RouterPlacement;
+import io.peerlink.integration.support.Clusters;
 import io.peerlink.integration.support.Distribution;
-import io.peerlink.integration.support.TestCluster;
+import io.peerlink.integration.support.RouterProcesses;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests which data directories a router accepts, and its errors for the others. */
 @Tag("parallel")
 @Tag("extended")
+@RouterProcesses(2)
 final class DataDirectoryIT {
     private static final int FAILED = 1;
     private static final int USAGE = 2;
@@ -81,13 +83,13 @@ final class DataDirectoryIT {
      */
     @Test
     void classesComeFromTheArchivesThatTheBuildMade() throws Exception {
+        Distribution.requireReleaseArtifacts();
         Path loaded = scratch.resolve("loaded");
         Map<String, String> logging = Map.of("PEERLINK_JAVA_OPTS", "-Xlog:class+load:file=" + loaded);
         RouterPlacement place = new RouterPlacement(RouterPlacement.LOOPBACK.host(), List.of(), logging);
         try (LocalCluster cluster =
                 LocalCluster.prepare(Distribution.home(), scratch.resolve("quick"), List.of(place), "")) {
-            cluster.start();
-            cluster.awaitLeader(TestCluster.PATIENCE);
+            Clusters.start(cluster);
         }
         assertComesFromAnArchive("io.peerlink.server.PeerLinkServer", loaded);
 
@@ -130,8 +132,7 @@ final class DataDirectoryIT {
         RouterPlacement place = new RouterPlacement(RouterPlacement.LOOPBACK.host(), List.of(), options);
         try (LocalCluster cluster =
                 LocalCluster.prepare(Distribution.home(), scratch.resolve("killed"), List.of(place), "")) {
-            cluster.start();
-            cluster.awaitLeader(TestCluster.PATIENCE);
+            Clusters.start(cluster);
             cluster.routers().get(0).kill();
         }
         assertThat(temporary).isEmptyDirectory();
@@ -142,8 +143,7 @@ final class DataDirectoryIT {
         Path real = Files.createDirectory(scratch.resolve("real"));
         Path link = Files.createSymbolicLink(scratch.resolve("link"), real);
         try (LocalCluster cluster = single("linked", link)) {
-            cluster.start();
-            cluster.awaitLeader(TestCluster.PATIENCE);
+            Clusters.start(cluster);
         }
         assertThat(real.resolve("router.properties")).exists();
         assertThat(link).isSymbolicLink();
@@ -160,8 +160,7 @@ final class DataDirectoryIT {
     void routerStartedThroughASymlinkRunsFromItsTarget() throws IOException {
         Path link = Files.createSymbolicLink(scratch.resolve("peerlink"), Distribution.home());
         try (LocalCluster cluster = LocalCluster.prepare(link, scratch.resolve("through"), 1, "")) {
-            cluster.start();
-            cluster.awaitLeader(TestCluster.PATIENCE);
+            Clusters.start(cluster);
             Path command =
                     Path.of("/proc", String.valueOf(cluster.routers().get(0).pid()), "cmdline");
             assertThat(Files.readString(command))
@@ -175,11 +174,10 @@ final class DataDirectoryIT {
         Path data = scratch.resolve("data");
         try (LocalCluster first = single("first", data);
                 LocalCluster second = single("second", data)) {
-            first.start();
-            first.awaitLeader(TestCluster.PATIENCE);
+            Clusters.start(first);
             LocalRouter late = second.routers().get(0);
             late.start();
-            await("the router exits").atMost(TestCluster.PATIENCE).until(() -> !late.isRunning());
+            await("the router exits").until(() -> !late.isRunning());
             assertThat(late.exitStatus()).isEqualTo(FAILED);
             assertThat(Files.readString(late.log()))
                     .contains("error: the router cannot start")

@@ -1,5 +1,6 @@
 package io.peerlink.integration.storage;
 
+import static io.peerlink.testing.Timeouts.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -8,6 +9,7 @@ import io.peerlink.client.OutgoingMessage;
 import io.peerlink.client.PeerLinkClient;
 import io.peerlink.client.identity.Identity;
 import io.peerlink.integration.support.Incompressible;
+import io.peerlink.integration.support.RouterProcesses;
 import io.peerlink.integration.support.TestCluster;
 import io.peerlink.integration.support.TestPeer;
 import java.io.IOException;
@@ -26,7 +28,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** An idle router with the default Raft settings frees the disk space of messages that it no longer retains. */
 @Tag("parallel")
-@Tag("long")
+@Tag("extended")
+@RouterProcesses(1)
 final class DiskUseIT {
     private static final int BODY_BYTES = 250_000;
     private static final int BODIES = 400;
@@ -50,16 +53,15 @@ final class DiskUseIT {
                     .until(() -> bytesIn(router.data()) > (long) BODIES * BODY_BYTES);
             AtomicInteger received = new AtomicInteger();
             bob.subscribe(message -> received.incrementAndGet());
-            await().atMost(TestCluster.PATIENCE).until(() -> received.get() == BODIES);
+            await().until(() -> received.get() == BODIES);
 
-            await().atMost(TestCluster.PATIENCE)
-                    .ignoreException(UncheckedIOException.class)
+            await().ignoreException(UncheckedIOException.class)
                     .untilAsserted(() -> assertThat(bytesIn(router.data())).isLessThan(10_000_000));
         }
         CLUSTER.kill(router);
         CLUSTER.startAll();
         try (TestPeer carol = CLUSTER.peer("carol")) {
-            assertThat(carol.send("bob")).as("bob is still registered").succeedsWithin(TestCluster.PATIENCE);
+            assertThat(carol.send("bob")).as("bob is still registered").succeedsWithin(PATIENCE);
         }
     }
 

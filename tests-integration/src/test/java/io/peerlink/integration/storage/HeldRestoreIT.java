@@ -1,15 +1,16 @@
 package io.peerlink.integration.storage;
 
+import static io.peerlink.testing.Timeouts.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.peerlink.cli.local.LocalCluster;
 import io.peerlink.cli.local.LocalRouter;
 import io.peerlink.client.admin.ClusterAdmin;
+import io.peerlink.integration.support.Clusters;
 import io.peerlink.integration.support.CommandResult;
 import io.peerlink.integration.support.Distribution;
 import io.peerlink.integration.support.ShellProcess;
-import io.peerlink.integration.support.TestCluster;
 import io.peerlink.integration.support.web.WebClient;
 import io.peerlink.integration.support.web.WebResponse;
 import io.peerlink.integration.support.web.WebhookEndpoint;
@@ -17,14 +18,13 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Objects;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Follows the runbook of a restore: nothing that was revoked after the backup acts before the operator has revoked it again. */
 @Tag("parallel")
-@Tag("long")
+@Tag("extended")
 final class HeldRestoreIT {
     private static final Duration DELAY = Duration.ofSeconds(10);
 
@@ -39,17 +39,16 @@ final class HeldRestoreIT {
     }
 
     private LocalCluster cluster(String name, int size, WebhookEndpoint endpoint) {
-        return LocalCluster.prepare(
+        return Clusters.inThisJvm(LocalCluster.prepare(
                         Distribution.home(),
                         scratch.resolve(name),
                         size,
                         "development = true\ntick = 100ms\nwebhooks.allow = [\"" + endpoint.origin() + "\"]")
-                .withWeb();
+                .withWeb());
     }
 
     private static WebClient start(LocalCluster cluster) {
-        cluster.start();
-        return WebClient.of(cluster.awaitLeader(TestCluster.PATIENCE));
+        return WebClient.of(Clusters.start(cluster));
     }
 
     @Test
@@ -58,9 +57,7 @@ final class HeldRestoreIT {
                 LocalCluster lost = cluster("lost", 1, endpoint);
                 LocalCluster restored = cluster("restored", 3, endpoint)) {
             WebClient web = start(lost);
-            WebClient ann = await().atMost(TestCluster.PATIENCE)
-                    .ignoreExceptionsInstanceOf(AssertionError.class)
-                    .until(() -> web.register("ann"), Objects::nonNull);
+            WebClient ann = web.register("ann");
             WebClient ben = web.register("ben");
             WebClient eve = web.register("eve");
             WebResponse leaked = ann.post("/v1/tokens", "");
@@ -75,7 +72,7 @@ final class HeldRestoreIT {
             eve.send("ben?at=" + due, "erased").expect(202);
             ann.send("ben?at=" + due.plusMillis(1), "wanted").expect(202);
             Path backup = scratch.resolve("backup");
-            new ClusterAdmin(lost.servers(), TestCluster.PATIENCE).backup(backup);
+            new ClusterAdmin(lost.servers(), PATIENCE).backup(backup);
             lost.stop();
 
             for (LocalRouter router : restored.routers()) {
@@ -101,10 +98,9 @@ final class HeldRestoreIT {
             assertThat(endpoint.posts("ben")).isEmpty();
             run(restored, "admin", "release");
 
-            await().atMost(TestCluster.PATIENCE)
-                    .untilAsserted(() -> assertThat(endpoint.posts("ben"))
-                            .extracting(post -> post.values("text"))
-                            .containsExactly("during the hold", "wanted"));
+            await().untilAsserted(() -> assertThat(endpoint.posts("ben"))
+                    .extracting(post -> post.values("text"))
+                    .containsExactly("during the hold", "wanted"));
             assertThat(endpoint.posts("thief")).isEmpty();
             assertThat(operator.get("/v1/cluster/hold").text("held")).isEqualTo("false");
             operator.delete("/v1/cluster/webhooks/ann").expect(204);

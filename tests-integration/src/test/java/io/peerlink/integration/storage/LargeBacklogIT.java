@@ -1,5 +1,6 @@
 package io.peerlink.integration.storage;
 
+import static io.peerlink.testing.Timeouts.LONG_PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -10,8 +11,8 @@ import io.peerlink.client.PeerLinkClient;
 import io.peerlink.client.Receipt;
 import io.peerlink.client.SendReceipt;
 import io.peerlink.client.identity.Identity;
+import io.peerlink.integration.support.RouterProcesses;
 import io.peerlink.integration.support.TestCluster;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
@@ -22,7 +23,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** A large backlog is delivered completely, and waiting messages use no router memory. */
 @Tag("parallel")
-@Tag("long")
+@Tag("extended")
+@RouterProcesses(1)
 final class LargeBacklogIT {
     private static final int MANY = 30_000;
     private static final int BODY_BYTES = 100;
@@ -33,7 +35,6 @@ final class LargeBacklogIT {
     private static final int WAITING_BODY_BYTES = 4_000;
 
     private static final long GROWTH_MAX_BYTES = 70L << 20;
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
 
     @RegisterExtension
     static final TestCluster CLUSTER = TestCluster.ofThree();
@@ -42,7 +43,7 @@ final class LargeBacklogIT {
         return PeerLinkClient.builder()
                 .servers(CLUSTER.servers())
                 .identity(identity)
-                .connectTimeout(PATIENCE)
+                .connectTimeout(LONG_PATIENCE)
                 .connectionListener(event -> {})
                 .build()
                 .connect();
@@ -111,7 +112,7 @@ final class LargeBacklogIT {
             long start = System.nanoTime();
             List<CompletableFuture<SendReceipt>> sends = sendNumbered(sender, "many-receiver", BODY_BYTES, 0, MANY);
             double sent = (System.nanoTime() - start) / 1e9;
-            await().atMost(PATIENCE).until(() -> delivered.count() >= MANY);
+            await().atMost(LONG_PATIENCE).until(() -> delivered.count() >= MANY);
             double complete = (System.nanoTime() - start) / 1e9;
             System.out.printf(
                     "bulk: %d messages of %d bytes: all SENT after %.1f s (%.0f/s), all DELIVERED after %.1f s (%.0f/s)%n",
@@ -139,8 +140,8 @@ final class LargeBacklogIT {
             assertThat(afterAll - afterFirst).as("growth in bytes").isLessThan(GROWTH_MAX_BYTES);
             try (PeerLinkClient returned = attach(absent)) {
                 returned.subscribe(numbers::add);
-                await().atMost(PATIENCE).until(() -> numbers.count() >= WAITING);
-                assertThat(returned.drain(PATIENCE)).isTrue();
+                await().atMost(LONG_PATIENCE).until(() -> numbers.count() >= WAITING);
+                assertThat(returned.drain(LONG_PATIENCE)).isTrue();
             }
             numbers.assertRun(WAITING);
             assertThat(CLUSTER.leader().id()).as("the leader did not change").isEqualTo(leader.id());

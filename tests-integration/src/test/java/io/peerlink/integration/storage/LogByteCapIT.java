@@ -18,7 +18,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** A busy router caps its Raft log in bytes, although the log has far fewer entries than {@code keep-entries}. */
 @Tag("parallel")
-@Tag("long")
+@Tag("extended")
 final class LogByteCapIT {
     private static final int MIB = 1 << 20;
 
@@ -37,8 +37,7 @@ final class LogByteCapIT {
                 writer.client().sendAsync(message).join();
             }
 
-            await().atMost(TestCluster.PATIENCE)
-                    .pollInterval(Duration.ofMillis(500))
+            await().pollInterval(Duration.ofMillis(500))
                     .ignoreException(UncheckedIOException.class)
                     .untilAsserted(() -> {
                         // Keeps the router from becoming idle, which would also shrink the log.

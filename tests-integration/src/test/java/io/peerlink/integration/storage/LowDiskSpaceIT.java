@@ -59,17 +59,12 @@ final class LowDiskSpaceIT {
             bob.leave();
             MessageId waiting = alice.sent("room-bob");
             fill(ballast);
-            await("sends are refused")
-                    .atMost(TestCluster.PATIENCE)
-                    .until(() -> refusal(alice).equals(Optional.of(ErrorCode.STORAGE_LOW)));
+            await("sends are refused").until(() -> refusal(alice).equals(Optional.of(ErrorCode.STORAGE_LOW)));
             bob.reconnect();
             await("waiting messages are still delivered and confirmed")
-                    .atMost(TestCluster.PATIENCE)
                     .until(() -> alice.hasReceipt(Receipt.Kind.DELIVERED, "room-bob", waiting));
             Files.delete(ballast);
-            await("sends are accepted again")
-                    .atMost(TestCluster.PATIENCE)
-                    .until(() -> refusal(alice).isEmpty());
+            await("sends are accepted again").until(() -> refusal(alice).isEmpty());
             assertThat(CLUSTER.leader().isRunning()).isTrue();
         } finally {
             Files.deleteIfExists(ballast);

@@ -1,5 +1,6 @@
 package io.peerlink.integration.storage;
 
+import static io.peerlink.testing.Timeouts.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -8,15 +9,14 @@ import io.peerlink.cli.local.LocalRouter;
 import io.peerlink.cli.local.RouterPlacement;
 import io.peerlink.client.PeerLinkClient;
 import io.peerlink.client.admin.ClusterAdmin;
-import io.peerlink.client.admin.ClusterClient;
 import io.peerlink.client.admin.RouterInfo.RouterAddress;
 import io.peerlink.client.identity.Identity;
+import io.peerlink.integration.support.Clusters;
 import io.peerlink.integration.support.Distribution;
+import io.peerlink.integration.support.RouterProcesses;
 import io.peerlink.integration.support.Scrape;
-import io.peerlink.integration.support.TestCluster;
 import io.peerlink.server.backup.Restore;
 import io.peerlink.server.config.ConfigLoader;
-import io.peerlink.statemachine.Formats;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -30,7 +30,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** An operator restores a cluster, and leaves some routers of the old one running. */
 @Tag("parallel")
-@Tag("long")
+@Tag("extended")
+@RouterProcesses(4)
 final class OverlookedRouterIT {
     private static final int NOT_WELCOME = 4;
 
@@ -54,10 +55,8 @@ final class OverlookedRouterIT {
         try (LocalCluster cluster = prepare(3, 0)) {
             LocalRouter listener = cluster.prepareRouter("l4", RouterPlacement.LOOPBACK.asListener(true));
             listener.join();
-            await().atMost(TestCluster.PATIENCE)
-                    .until(() -> cluster.info(listener, false).isPresent());
-            awaitNewestFormat(cluster.awaitLeader(TestCluster.PATIENCE));
-            new ClusterAdmin(cluster.servers(), TestCluster.PATIENCE)
+            await().until(() -> cluster.info(listener, false).isPresent());
+            new ClusterAdmin(cluster.servers(), PATIENCE)
                     .add(new RouterAddress("l4", listener.clientAddress(), listener.raftAddress(), true));
             awaitReady(listener);
             List<LocalRouter> restored = List.of(cluster.router("n1"), cluster.router("n2"));
@@ -79,7 +78,7 @@ final class OverlookedRouterIT {
                 scratch,
                 RouterPlacement.LOOPBACK.times(voters, listeners),
                 "raft { election-timeout-min = 1s, election-timeout-max = 2s }");
-        cluster.start();
+        Clusters.start(cluster);
         return cluster;
     }
 
@@ -88,19 +87,18 @@ final class OverlookedRouterIT {
             throws IOException {
         register("founder", cluster.servers());
         Path backup = scratch.resolve("backup");
-        new ClusterAdmin(cluster.servers(), TestCluster.PATIENCE).backup(backup);
+        new ClusterAdmin(cluster.servers(), PATIENCE).backup(backup);
         register("latecomer", cluster.servers());
         restored.forEach(LocalRouter::kill);
         for (LocalRouter router : restored) {
             Files.move(router.data(), scratch.resolve(router.id() + ".old"));
             Restore.run(ConfigLoader.load(Optional.of(router.config()), Map.of()), backup, false, false);
         }
-        await().atMost(TestCluster.PATIENCE).until(() -> overlooked.stream().noneMatch(OverlookedRouterIT::isReady));
+        await().until(() -> overlooked.stream().noneMatch(OverlookedRouterIT::isReady));
 
         restored.forEach(LocalRouter::start);
 
-        await().atMost(TestCluster.PATIENCE)
-                .failFast(() -> {
+        await().failFast(() -> {
                     assertThat(restored).as("the restored voters run").allMatch(LocalRouter::isRunning);
                     assertThat(overlooked).as("no old router is ready").noneMatch(OverlookedRouterIT::isReady);
                 })
@@ -115,22 +113,15 @@ final class OverlookedRouterIT {
         PeerLinkClient.builder()
                 .servers(servers)
                 .identity(Identity.generate(name))
-                .connectTimeout(TestCluster.PATIENCE)
+                .connectTimeout(PATIENCE)
                 .build()
                 .connect()
                 .close();
     }
 
     /** A new cluster refuses listeners until its leader has heard from every voter and has raised the log format. */
-    private static void awaitNewestFormat(LocalRouter leader) {
-        try (ClusterClient client = new ClusterClient(TestCluster.PATIENCE)) {
-            await().atMost(TestCluster.PATIENCE)
-                    .until(() -> client.logFormats(leader.clientAddress()).inForce() == Formats.NEWEST);
-        }
-    }
-
     private static void awaitReady(LocalRouter router) {
-        await(router.id() + " is ready").atMost(TestCluster.PATIENCE).until(() -> isReady(router));
+        await(router.id() + " is ready").until(() -> isReady(router));
     }
 
     private static boolean isReady(LocalRouter router) {

@@ -1,5 +1,6 @@
 package io.peerlink.integration.storage;
 
+import static io.peerlink.testing.Timeouts.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -8,11 +9,11 @@ import io.peerlink.cli.local.LocalRouter;
 import io.peerlink.client.OutgoingMessage;
 import io.peerlink.client.PeerLinkClient;
 import io.peerlink.client.identity.Identity;
+import io.peerlink.integration.support.Clusters;
 import io.peerlink.integration.support.CommandResult;
 import io.peerlink.integration.support.Distribution;
 import io.peerlink.integration.support.Scrape;
 import io.peerlink.integration.support.ShellProcess;
-import io.peerlink.integration.support.TestCluster;
 import io.peerlink.testkit.TestRouter;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -42,16 +43,16 @@ final class ScheduledBackupIT {
             client.send(OutgoingMessage.text("alice", "in the backup"));
             // One backup may already be in progress.
             int needed = complete(backups).size() + 2;
-            await().atMost(TestCluster.PATIENCE).until(() -> complete(backups).size() >= needed);
+            await().until(() -> complete(backups).size() >= needed);
         }
         List<Path> lost = complete(backups);
         Path newest = Collections.max(lost);
 
-        try (LocalCluster restored = LocalCluster.prepare(
+        try (LocalCluster restored = Clusters.inThisJvm(LocalCluster.prepare(
                 Distribution.home(),
                 directory.resolve("restored"),
                 1,
-                "backups.keep = 1, backups.dir = \"" + backups + "\"")) {
+                "backups.keep = 1, backups.dir = \"" + backups + "\""))) {
             LocalRouter router = restored.routers().get(0);
             CommandResult.run(
                             ShellProcess.prepare(
@@ -66,8 +67,7 @@ final class ScheduledBackupIT {
                             directory,
                             new byte[0])
                     .assertStatus(0);
-            restored.start();
-            restored.awaitLeader(TestCluster.PATIENCE);
+            Clusters.start(restored);
 
             CompletableFuture<String> received = new CompletableFuture<>();
             try (PeerLinkClient client = PeerLinkClient.builder()
@@ -76,11 +76,10 @@ final class ScheduledBackupIT {
                     .build()
                     .connect()) {
                 client.subscribe(message -> received.complete(message.text()));
-                assertThat(received).succeedsWithin(TestCluster.PATIENCE).isEqualTo("in the backup");
+                assertThat(received).succeedsWithin(PATIENCE).isEqualTo("in the backup");
             }
-            await().atMost(TestCluster.PATIENCE)
-                    .untilAsserted(() -> assertThat(Scrape.of(router).value("peerlink_backup_age_seconds"))
-                            .isBetween(0.0, 600.0));
+            await().untilAsserted(() -> assertThat(Scrape.of(router).value("peerlink_backup_age_seconds"))
+                    .isBetween(0.0, 600.0));
             assertThat(Scrape.of(router).value("peerlink_backup_foreign")).isEqualTo(lost.size());
             assertThat(router.log()).content().contains("another history", newest.toString());
             assertThat(complete(backups)).containsAll(lost).hasSize(lost.size() + 1);

@@ -62,7 +62,7 @@ final class TidyTest {
     @Test
     void everyPackageHasAPackageInfo() throws IOException {
         Set<Path> missing = new TreeSet<>();
-        for (Path source : sources()) {
+        for (Path source : Checkout.javaSources()) {
             if (source.toString().contains("/src/main/") && !Files.exists(source.resolveSibling("package-info.java"))) {
                 missing.add(source.getParent());
             }
@@ -72,22 +72,11 @@ final class TidyTest {
 
     @Test
     void noSourceFileHasADeferredWorkMarker() throws IOException {
-        for (Path source : sources()) {
+        for (Path source : Checkout.javaSources()) {
             if (Files.readString(source).matches("(?s).*\\b(TO" + "DO|FIX" + "ME|X" + "XX)\\b.*")) {
                 findings.add(source + " has a note to do something later");
             }
         }
         assertThat(findings).isEmpty();
-    }
-
-    private static List<Path> sources() throws IOException {
-        try (Stream<Path> tree = Files.walk(Checkout.root(), 15)) {
-            List<Path> sources = tree.filter(path -> path.toString().endsWith(".java"))
-                    .filter(path -> path.toString().contains("/src/"))
-                    .filter(path -> !path.toString().contains("/target/"))
-                    .toList();
-            assertThat(sources).hasSizeGreaterThan(50);
-            return sources;
-        }
     }
 }

@@ -1,5 +1,6 @@
 package io.peerlink.integration.support;
 
+import static io.peerlink.testing.Timeouts.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -13,7 +14,7 @@ public record CommandResult(int status, String output, String errors) {
     /** Runs the command in {@code directory} with {@code input} as its standard input. */
     public static CommandResult run(ProcessBuilder command, Path directory, byte[] input)
             throws IOException, InterruptedException {
-        return run(command, directory, input, TestCluster.PATIENCE);
+        return run(command, directory, input, PATIENCE);
     }
 
     public static CommandResult run(ProcessBuilder command, Path directory, byte[] input, Duration timeout)

@@ -22,6 +22,13 @@ public final class Distribution {
         return home;
     }
 
+    /** Skips the test with a notice if the build omitted the archives, the SBOM and the class archives. */
+    public static void requireReleaseArtifacts() {
+        Tools.require(
+                !Boolean.getBoolean("peerlink.release-artifacts.skipped"),
+                "the build made no release artifacts; add -Pextended");
+    }
+
     /** Returns the directory for test output. */
     public static Path scratch() {
         return checkout().resolve("tests-integration/target/it");

@@ -1,5 +1,6 @@
 package io.peerlink.integration.support;
 
+import static io.peerlink.testing.Timeouts.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -42,7 +43,7 @@ public final class HonestPair implements AutoCloseable {
         TestPeer alice = peers.get(0);
         TestPeer bob = peers.get(1);
         MessageId sent = alice.sent(bob.name());
-        await().atMost(TestCluster.PATIENCE).until(() -> alice.hasReceipt(Receipt.Kind.DELIVERED, bob.name(), sent));
+        await().atMost(PATIENCE).until(() -> alice.hasReceipt(Receipt.Kind.DELIVERED, bob.name(), sent));
         assertThat(bob.messages()).contains(sent);
         for (TestPeer peer : peers) {
             assertThat(peer.troubles()).isEmpty();

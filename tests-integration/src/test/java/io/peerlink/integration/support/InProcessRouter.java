@@ -11,7 +11,7 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
 
 /**
- * One router in the test's JVM, for classes that inject no fault. It has a web port but no monitoring port, and logs to the test's output.
+ * One router in the test's JVM, for classes that need no {@link TestCluster}. It has no monitoring port, and logs to the test's output.
  * Register it with {@code @RegisterExtension} on a static field.
  */
 public final class InProcessRouter implements Routers, BeforeAllCallback {

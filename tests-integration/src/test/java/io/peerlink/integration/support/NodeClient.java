@@ -1,5 +1,6 @@
 package io.peerlink.integration.support;
 
+import static io.peerlink.testing.Timeouts.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -111,7 +112,7 @@ public final class NodeClient {
                             "message duke : hello Node");
             assertThat(received).containsExactly("node : hello Java, \u00fcn\u00efcode");
             await("the Node client's confirmation")
-                    .atMost(TestCluster.PATIENCE)
+                    .atMost(PATIENCE)
                     .until(() -> duke.pending(Optional.of("node")).join().count() == 0);
         }
     }

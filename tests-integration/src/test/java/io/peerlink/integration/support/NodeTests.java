@@ -1,11 +1,11 @@
 package io.peerlink.integration.support;
 
+import static io.peerlink.testing.Timeouts.LONG_PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -13,7 +13,6 @@ import java.util.concurrent.TimeUnit;
 /** Runs a {@code node:test} file of the package in {@code tests-integration/js}. */
 public final class NodeTests {
     private static final Path PACKAGE = Distribution.checkout().resolve("tests-integration/js");
-    private static final Duration TIMEOUT = Duration.ofMinutes(10);
 
     private NodeTests() {}
 
@@ -50,13 +49,15 @@ public final class NodeTests {
                 .start();
         boolean ended;
         try {
-            ended = process.waitFor(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
+            ended = process.waitFor(LONG_PATIENCE.toSeconds(), TimeUnit.SECONDS);
         } finally {
             process.descendants().forEach(ProcessHandle::destroyForcibly);
             process.destroyForcibly();
         }
         String output = Files.readString(report);
-        assertThat(ended).as("%s ends within %s:%n%s", file, TIMEOUT, output).isTrue();
+        assertThat(ended)
+                .as("%s ends within %s:%n%s", file, LONG_PATIENCE, output)
+                .isTrue();
         assertThat(process.exitValue())
                 .as("exit status of %s:%n%s", file, output)
                 .isZero();

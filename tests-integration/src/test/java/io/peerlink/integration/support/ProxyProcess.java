@@ -1,5 +1,6 @@
 package io.peerlink.integration.support;
 
+import static io.peerlink.testing.Timeouts.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -22,7 +23,7 @@ public final class ProxyProcess {
         builder.command().add(0, Tools.find(program).orElseThrow().toString());
         Process process =
                 builder.redirectErrorStream(true).redirectOutput(log.toFile()).start();
-        await().atMost(TestCluster.PATIENCE)
+        await().atMost(PATIENCE)
                 .until(() -> !process.isAlive() || ports.stream().allMatch(ProxyProcess::accepts));
         assertThat(process.isAlive()).as(Files.readString(log)).isTrue();
         return process;

@@ -1,5 +1,6 @@
 package io.peerlink.integration.support;
 
+import static io.peerlink.testing.Timeouts.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.peerlink.cli.local.LocalRouter;
@@ -10,7 +11,6 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
-import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -22,7 +22,6 @@ import java.util.stream.Collectors;
  * @param series the values, keyed by name and labels exactly as exported
  */
 public record Scrape(Map<String, Double> series) {
-    private static final Duration LIMIT = Duration.ofSeconds(10);
     private static final HttpClient CLIENT = HttpClient.newHttpClient();
 
     public static Scrape of(LocalRouter router) {
@@ -44,7 +43,7 @@ public record Scrape(Map<String, Double> series) {
 
     public static HttpResponse<String> get(URI page) {
         try {
-            return CLIENT.send(HttpRequest.newBuilder(page).timeout(LIMIT).build(), BodyHandlers.ofString());
+            return CLIENT.send(HttpRequest.newBuilder(page).timeout(PATIENCE).build(), BodyHandlers.ofString());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         } catch (InterruptedException e) {

@@ -1,5 +1,7 @@
 package io.peerlink.integration.support;
 
+import static io.peerlink.testing.Timeouts.PATIENCE;
+
 import io.peerlink.client.ClientBuilder;
 import io.peerlink.client.ErrorCode;
 import io.peerlink.client.ErrorListener;
@@ -25,7 +27,6 @@ import org.junit.jupiter.api.AfterEach;
 
 /** Base of tests that use the SDK as an application does. It closes every client after the test. */
 public abstract class SdkFixture {
-    public static final Duration WAIT = Duration.ofSeconds(30);
 
     /** The errors that the clients' listeners received, except handler failures. */
     public final List<PeerLinkException> errors = new CopyOnWriteArrayList<>();
@@ -46,7 +47,7 @@ public abstract class SdkFixture {
         return PeerLinkClient.builder()
                 .servers(cluster.servers())
                 .identity(identity)
-                .connectTimeout(WAIT)
+                .connectTimeout(PATIENCE)
                 .errorListener(new ErrorListener() {
                     @Override
                     public void handlerFailed(IncomingMessage message, Throwable error) {}
@@ -94,7 +95,7 @@ public abstract class SdkFixture {
     public static ErrorCode failureOf(CompletableFuture<?> future) {
         try {
             throw new AssertionError("completed with "
-                    + future.orTimeout(WAIT.toSeconds(), TimeUnit.SECONDS).join());
+                    + future.orTimeout(PATIENCE.toSeconds(), TimeUnit.SECONDS).join());
         } catch (CompletionException e) {
             if (e.getCause() instanceof PeerLinkException failure) {
                 return failure.code();
@@ -104,7 +105,7 @@ public abstract class SdkFixture {
     }
 
     public static ConditionFactory await() {
-        return Awaitility.await().atMost(WAIT).pollInterval(Duration.ofMillis(20));
+        return Awaitility.await().atMost(PATIENCE).pollInterval(Duration.ofMillis(20));
     }
 
     /** Records each message, and blocks in the first one until {@link #resume}. */
@@ -115,7 +116,7 @@ public abstract class SdkFixture {
         @Override
         public void onMessage(IncomingMessage message) throws Exception {
             texts.add(message.text());
-            resumed.get(2, TimeUnit.MINUTES);
+            resumed.get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
         }
 
         public void resume() {

@@ -1,5 +1,6 @@
 package io.peerlink.integration.support;
 
+import static io.peerlink.testing.Timeouts.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -16,7 +17,6 @@ import java.util.stream.Stream;
  */
 public final class SteadyLoad implements AutoCloseable {
     private static final long PACE_MS = 60;
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
 
     private final DeliveryLedger ledger = new DeliveryLedger();
     private final List<TestPeer> senders;

@@ -1,5 +1,6 @@
 package io.peerlink.integration.support;
 
+import static io.peerlink.testing.Timeouts.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.File;
@@ -81,7 +82,7 @@ public final class TerminalProcess implements AutoCloseable {
 
     /** Waits for the process to exit. */
     public int exitCode() throws InterruptedException {
-        assertThat(process.waitFor(TestCluster.PATIENCE.toSeconds(), TimeUnit.SECONDS))
+        assertThat(process.waitFor(PATIENCE.toSeconds(), TimeUnit.SECONDS))
                 .as("the process exits; the screen shows %s", screen())
                 .isTrue();
         return process.exitValue();

@@ -1,5 +1,7 @@
 package io.peerlink.integration.support;
 
+import static io.peerlink.testing.Timeouts.LONG_PATIENCE;
+import static io.peerlink.testing.Timeouts.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -7,9 +9,12 @@ import io.peerlink.cli.error.CliException;
 import io.peerlink.cli.local.LocalCluster;
 import io.peerlink.cli.local.LocalRouter;
 import io.peerlink.cli.local.OperatorEntry;
+import io.peerlink.cli.local.RouterLauncher;
 import io.peerlink.cli.local.RouterPlacement;
 import io.peerlink.cli.tls.ClusterCertificates;
+import io.peerlink.client.PeerLinkException;
 import io.peerlink.client.RouterTrust;
+import io.peerlink.client.admin.ClusterAdmin;
 import io.peerlink.client.admin.RouterInfo;
 import io.peerlink.client.identity.Identity;
 import java.io.IOException;
@@ -24,6 +29,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.extension.AfterAllCallback;
@@ -35,7 +41,8 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 import org.opentest4j.TestAbortedException;
 
 /**
- * Runs the distribution's routers as real processes for one test class, on free ports and in their own directory:
+ * Runs a cluster for one test class, on free ports and in its own directory. The routers run in the test's JVM, each with its own metrics
+ * and log file, unless the class or a test declares {@link RouterProcesses}:
  *
  * <pre>{@code
  * @RegisterExtension
@@ -44,15 +51,15 @@ import org.opentest4j.TestAbortedException;
  * @Test
  * void somethingHolds() {
  *     try (TestPeer alice = CLUSTER.peer("alice"); TestPeer bob = CLUSTER.peer("bob")) {
- *         CLUSTER.kill(CLUSTER.leader());
+ *         CLUSTER.restartGracefully(CLUSTER.leader());
  *         ...
  *     }
  * }
  * }</pre>
  *
- * <p>The cluster starts before the first test. Before each later test, it resumes paused routers, restarts dead ones and waits for a
- * leader. After a failure in a test, its setup or its teardown, it reports the end of each router's log and keeps the directory. It kills
- * all processes at the end, and also when the JVM is stopped. Not thread-safe.
+ * <p>The cluster starts before the first test. Before each later test, it resumes paused routers, restarts dead ones and waits until
+ * all serve clients. After a failure in a test, its setup or its teardown, it reports the end of each router's log and keeps the directory. It
+ * ends all routers after the class, and also when the JVM is stopped. Not thread-safe.
  */
 public final class TestCluster
         implements Routers,
@@ -61,8 +68,8 @@ public final class TestCluster
                 AfterTestExecutionCallback,
                 AfterEachCallback,
                 AfterAllCallback {
-    public static final Duration PATIENCE = Duration.ofSeconds(60);
     private static final Duration POLL = Duration.ofMillis(100);
+    private static final Duration TRANSFER_LIMIT = Duration.ofSeconds(10);
     private static final List<String> HOSTS = List.of("127.0.0.1");
     private static final Duration VALID = Duration.ofDays(1);
     private static final int LOG_TAIL_LINES = 60;
@@ -78,6 +85,7 @@ public final class TestCluster
     private Map<String, String> environment = Map.of();
     private Optional<Identity> operator = Optional.empty();
     private int listeners;
+    private int processes;
     private boolean manuallyStarted;
     private boolean tls;
     private boolean web;
@@ -102,6 +110,11 @@ public final class TestCluster
     public TestCluster with(String line) {
         config.append(line).append('\n');
         return this;
+    }
+
+    /** Gives the cluster an id of its own. In one JVM, routers with the same id and cluster id share the metrics that Ratis supplies. */
+    public TestCluster withOwnRatisMetrics() {
+        return with("cluster-id = c" + UUID.randomUUID().toString().substring(0, 8));
     }
 
     /** Sets the routers' environment variables. */
@@ -134,7 +147,7 @@ public final class TestCluster
         return with("access { " + OperatorEntry.of(who) + " }");
     }
 
-    /** Disables the automatic restart before each test, for tests that control their routers' data. */
+    /** Neither waits for the first start nor restarts routers before each test, for tests that control their routers' starts. */
     public TestCluster manuallyStarted() {
         manuallyStarted = true;
         return this;
@@ -147,6 +160,10 @@ public final class TestCluster
         LocalCluster prepared;
         if (Files.exists(directory)) {
             LocalCluster.prepare(Distribution.home(), directory, size, "").delete();
+        }
+        processes = ProcessBudget.of(context.getRequiredTestClass());
+        if (!allAreProcesses() && (processes > 1 || !environment.isEmpty())) {
+            throw RouterInJvm.needsProcess("each router of this cluster");
         }
         String whole = config.toString();
         if (tls) {
@@ -161,22 +178,44 @@ public final class TestCluster
         if (web) {
             prepared.withWeb();
         }
+        prepared.routers().stream().skip(processes).forEach(router -> router.launchWith(RouterInJvm::start));
         cluster = prepared;
         Thread hook = new Thread(prepared::close, "kill-routers");
         Runtime.getRuntime().addShutdownHook(hook);
         onExit = hook;
-        prepared.start();
+        if (manuallyStarted) {
+            prepared.start();
+        } else {
+            startAll();
+        }
+    }
+
+    private boolean allAreProcesses() {
+        return processes >= size + listeners;
+    }
+
+    private boolean isProcess(LocalRouter router) {
+        return allAreProcesses() || routers().indexOf(router) < processes;
     }
 
     /** Restores a complete cluster after the previous test. */
     @Override
-    public void beforeEach(ExtensionContext context) {
+    public void beforeEach(ExtensionContext context) throws InterruptedException {
+        int wanted = ProcessBudget.of(context.getRequiredTestMethod());
+        if (wanted > 0) {
+            if (wanted > 1 || processes > 0) {
+                throw new IllegalStateException("a method can declare one router process, if its class declares none");
+            }
+            ProcessBudget.reserve(context, wanted);
+            routers().get(0).stop();
+            routers().get(0).launchWith(RouterLauncher.CHILD_PROCESS);
+            processes = 1;
+        }
         if (manuallyStarted) {
             return;
         }
         cluster().routers().stream().filter(this::isPaused).forEach(this::resume);
-        cluster().start();
-        awaitAllUp();
+        startAll();
     }
 
     @Override
@@ -188,6 +227,11 @@ public final class TestCluster
     @Override
     public void afterEach(ExtensionContext context) {
         reportFailure(context);
+        if (processes > ProcessBudget.of(context.getRequiredTestClass())) {
+            kill(routers().get(0));
+            routers().get(0).launchWith(RouterInJvm::start);
+            processes = 0;
+        }
     }
 
     @Override
@@ -198,7 +242,8 @@ public final class TestCluster
         }
         reportFailure(context);
         closing.routers().stream().filter(this::isPaused).forEach(this::resume);
-        closing.close();
+        routers().stream().filter(this::isProcess).forEach(LocalRouter::kill);
+        closing.stop();
         if (onExit != null) {
             Runtime.getRuntime().removeShutdownHook(onExit);
         }
@@ -272,8 +317,22 @@ public final class TestCluster
         return cluster().directory();
     }
 
-    /** Waits for a ready leader, and returns it. */
+    /** Waits for a ready leader, and returns it. If only one router is a process and it is running, it is made the leader first. */
     public LocalRouter leader() {
+        if (processes > 0 && !allAreProcesses()) {
+            LocalRouter process = routers().get(0);
+            ClusterAdmin admin = new ClusterAdmin(servers(), TRANSFER_LIMIT, trust(), operator);
+            await(process.id() + " leads")
+                    .atMost(PATIENCE)
+                    .pollDelay(Duration.ZERO)
+                    .pollInterval(POLL)
+                    .ignoreExceptionsInstanceOf(PeerLinkException.class)
+                    .until(() -> !process.isRunning()
+                            || isPaused(process)
+                            || cluster().awaitLeader(PATIENCE).equals(process)
+                            || admin.transferLeadership(Optional.of(process.id()))
+                                    .equals(process.id()));
+        }
         return cluster().awaitLeader(PATIENCE);
     }
 
@@ -294,10 +353,11 @@ public final class TestCluster
                 .orElseThrow();
     }
 
-    /** Returns a running follower. */
+    /** Returns a running follower. It is never the router that a later {@link RouterProcesses} test makes the leader. */
     public LocalRouter follower() {
         LocalRouter leader = leader();
         return routers().stream()
+                .skip(allAreProcesses() ? 0 : 1)
                 .filter(router -> !router.id().equals(leader.id()) && router.isRunning() && !router.isListener())
                 .findFirst()
                 .orElseThrow();
@@ -305,6 +365,9 @@ public final class TestCluster
 
     /** Sends SIGKILL, and returns when the process has exited. */
     public void kill(LocalRouter router) {
+        if (!isProcess(router)) {
+            throw RouterInJvm.needsProcess("SIGKILL");
+        }
         router.kill();
         paused.remove(router.id());
     }
@@ -315,10 +378,11 @@ public final class TestCluster
         cluster().close();
     }
 
-    /** Starts all stopped routers, and waits until all respond and one is the leader. */
+    /** Starts all stopped routers, and waits until all serve clients in the newest log format. */
     public void startAll() {
-        cluster().start();
-        awaitAllUp();
+        Clusters.start(cluster());
+        routers().forEach(this::awaitUp);
+        leader();
     }
 
     /** Starts a dead router and waits until it answers. */
@@ -347,7 +411,7 @@ public final class TestCluster
         cluster().forget(router);
     }
 
-    /** Stops a router with SIGTERM, restarts it, and waits until it responds. */
+    /** Stops a router as SIGTERM does, restarts it, and waits until it responds. */
     public void restartGracefully(LocalRouter router) {
         router.stop();
         start(router);
@@ -380,19 +444,6 @@ public final class TestCluster
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-    }
-
-    private void awaitAllUp() {
-        leader();
-        routers().forEach(this::awaitUp);
-        // Until the format is raised, a follower relays sessions, and it ends them afterwards.
-        await("every router serves clients")
-                .atMost(PATIENCE)
-                .pollDelay(Duration.ZERO)
-                .pollInterval(POLL)
-                .until(() -> routers().stream()
-                        .allMatch(
-                                router -> Scrape.get(router, "/readyz").body().contains("the router serves clients")));
     }
 
     private void awaitUp(LocalRouter router) {
@@ -431,17 +482,14 @@ public final class TestCluster
     }
 
     private void awaitEqual(String what, Function<RouterInfo.StateDigest, Object> part) {
-        await("equal " + what)
-                .atMost(PATIENCE.multipliedBy(2))
-                .pollInterval(POLL)
-                .untilAsserted(() -> {
-                    int running = (int)
-                            routers().stream().filter(LocalRouter::isRunning).count();
-                    List<Object> digests = cluster().digests().stream()
-                            .flatMap(info -> info.digest().map(part).stream())
-                            .toList();
-                    assertThat(digests).hasSize(running).allMatch(digest -> digest.equals(digests.get(0)));
-                });
+        await("equal " + what).atMost(LONG_PATIENCE).pollInterval(POLL).untilAsserted(() -> {
+            int running =
+                    (int) routers().stream().filter(LocalRouter::isRunning).count();
+            List<Object> digests = cluster().digests().stream()
+                    .flatMap(info -> info.digest().map(part).stream())
+                    .toList();
+            assertThat(digests).hasSize(running).allMatch(digest -> digest.equals(digests.get(0)));
+        });
     }
 
     /** Resident memory of a router's process, in bytes. */

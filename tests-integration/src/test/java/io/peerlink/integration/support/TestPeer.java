@@ -1,5 +1,6 @@
 package io.peerlink.integration.support;
 
+import static io.peerlink.testing.Timeouts.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.peerlink.client.ConnectionEvent;
@@ -13,7 +14,6 @@ import io.peerlink.client.Receipt;
 import io.peerlink.client.RouterTrust;
 import io.peerlink.client.SendReceipt;
 import io.peerlink.client.identity.Identity;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
@@ -27,7 +27,6 @@ import org.jspecify.annotations.Nullable;
  * Only one thread may send at a time.
  */
 public final class TestPeer implements AutoCloseable {
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
 
     private final Identity identity;
     private final List<String> servers;

@@ -3,6 +3,7 @@ package io.peerlink.integration.torture;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.peerlink.integration.structure.Checkout;
+import io.peerlink.integration.support.RouterProcesses;
 import io.peerlink.integration.torture.environment.Environment.Need;
 import io.peerlink.integration.torture.nemesis.FaultCatalogue;
 import io.peerlink.integration.torture.plant.Plant;
@@ -11,8 +12,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -23,6 +22,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 @Tag("torture")
 @Tag("long")
+@RouterProcesses(3)
 final class PlantIT {
     private static final long SEED = 20261122;
 
@@ -33,10 +33,8 @@ final class PlantIT {
                 .map(Plant::name);
     }
 
-    /** Runs two plants at a time, because each spends much of its time waiting. */
     @ParameterizedTest
     @MethodSource("plants")
-    @Execution(ExecutionMode.CONCURRENT)
     void plantedBugIsDetected(String name) {
         Plant plant = Plant.named(Checkout.root().resolve("tests-integration"), name);
         Trial trial = runUntilDetected(plant);

@@ -3,19 +3,19 @@ package io.peerlink.integration.torture;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.peerlink.integration.structure.Checkout;
+import io.peerlink.integration.support.RouterProcesses;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.parallel.Isolated;
 
 /**
  * Runs the torture harness without planted bugs. The long run injects every fault that needs no privileges, in an order
  * that the printed seed decides.
  */
 @Tag("torture")
-@Isolated("beside a second trial on two cores, a restarted router does not catch up within the time limits")
+@RouterProcesses(3)
 final class TortureIT {
     private static final Duration TIME = Duration.ofSeconds(90);
     /** The faults that need neither root nor extra tools, so the test is the same on every machine. The script also runs the others. */

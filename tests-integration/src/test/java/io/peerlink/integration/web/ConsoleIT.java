@@ -8,6 +8,7 @@ import io.peerlink.cli.local.OperatorEntry;
 import io.peerlink.client.admin.OperatorToken;
 import io.peerlink.client.identity.Identity;
 import io.peerlink.integration.support.NodeTests;
+import io.peerlink.integration.support.RouterProcesses;
 import io.peerlink.integration.support.TestCluster;
 import io.peerlink.integration.support.TestIssuer;
 import io.peerlink.integration.support.Tools;
@@ -97,10 +98,11 @@ final class ConsoleIT {
 
     @Test
     @Tag("long")
+    @RouterProcesses(1)
     void theChatSurvivesALeaderKill() throws Exception {
         LocalRouter leader = CLUSTER.leader();
 
-        run("failover.js", leader);
+        run("failover.js", leader, String.valueOf(leader.pid()));
 
         assertThat(leader.isRunning()).isFalse();
     }
@@ -123,6 +125,10 @@ final class ConsoleIT {
     }
 
     private String run(String file, LocalRouter leader) throws IOException, InterruptedException {
+        return run(file, leader, "none");
+    }
+
+    private String run(String file, LocalRouter leader, String pid) throws IOException, InterruptedException {
         String urls = CLUSTER.routers().stream()
                 .sorted(Comparator.comparing(router -> !router.id().equals(leader.id())))
                 .map(router -> "http://" + router.webAddress())
@@ -143,6 +149,6 @@ final class ConsoleIT {
                         "WEBHOOK_ORIGIN",
                         WEBHOOK_ORIGIN,
                         "LEADER_PID",
-                        String.valueOf(leader.pid())));
+                        pid));
     }
 }

@@ -1,5 +1,6 @@
 package io.peerlink.integration.web;
 
+import static io.peerlink.testing.Timeouts.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonElement;
@@ -47,7 +48,7 @@ final class ConsoleServingIT {
 
     private HttpResponse<String> request(String method, String path, String... headers) throws Exception {
         HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(urls.get(0) + path))
-                .timeout(TestCluster.PATIENCE)
+                .timeout(PATIENCE)
                 .method(method, HttpRequest.BodyPublishers.noBody());
         if (headers.length > 0) {
             request.headers(headers);

@@ -1,11 +1,13 @@
 package io.peerlink.integration.web;
 
+import static io.peerlink.testing.Timeouts.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.peerlink.cli.local.LocalRouter;
 import io.peerlink.integration.support.CommandResult;
 import io.peerlink.integration.support.Distribution;
+import io.peerlink.integration.support.RouterProcesses;
 import io.peerlink.integration.support.SecretFiles;
 import io.peerlink.integration.support.TestCluster;
 import io.peerlink.integration.support.Tools;
@@ -27,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The shop in {@code client/js/example}, compiled and run against the packed npm package. */
 @Tag("parallel")
 @Tag("long")
+@RouterProcesses(1)
 final class ExampleApplicationIT {
     private static final Path PACKAGE = Distribution.checkout().resolve("client/js");
     private static final Path SECRET_FILE = SecretFiles.create();
@@ -72,13 +75,12 @@ final class ExampleApplicationIT {
 
         Process example = start(token, output);
         try {
-            await().atMost(TestCluster.PATIENCE)
-                    .pollInterval(Duration.ofMillis(20))
+            await().pollInterval(Duration.ofMillis(20))
                     .until(() -> !example.isAlive() || Files.readString(output).contains(SCHEDULED));
             CLUSTER.kill(CLUSTER.leader());
             assertThat(Files.readString(output)).contains(SCHEDULED).doesNotContain(PUSHED);
 
-            boolean ended = example.waitFor(TestCluster.PATIENCE.toSeconds(), TimeUnit.SECONDS);
+            boolean ended = example.waitFor(PATIENCE.toSeconds(), TimeUnit.SECONDS);
             assertThat(ended && example.exitValue() == 0)
                     .as("the example succeeds:%n%s", Files.readString(output))
                     .isTrue();

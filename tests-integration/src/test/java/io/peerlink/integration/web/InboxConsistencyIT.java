@@ -2,6 +2,7 @@ package io.peerlink.integration.web;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.peerlink.integration.support.RouterProcesses;
 import io.peerlink.integration.support.TestCluster;
 import io.peerlink.integration.support.web.WebClient;
 import io.peerlink.integration.torture.plant.Rules;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** Reads the inbox of a router that responds to each command well before it has written the command's effect. */
 @Tag("parallel")
 @Tag("extended")
+@RouterProcesses(1)
 final class InboxConsistencyIT {
     @RegisterExtension
     static final TestCluster CLUSTER = TestCluster.ofOne()

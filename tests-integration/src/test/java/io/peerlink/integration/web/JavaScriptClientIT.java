@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.peerlink.cli.local.LocalRouter;
 import io.peerlink.integration.support.CommandResult;
 import io.peerlink.integration.support.Distribution;
+import io.peerlink.integration.support.RouterProcesses;
 import io.peerlink.integration.support.TestCluster;
 import io.peerlink.integration.support.Tools;
 import java.io.IOException;
@@ -13,7 +14,6 @@ import java.nio.file.Path;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -21,10 +21,12 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The JavaScript client: its own tests, a failover, and the README example with the packed tarball. */
 @Tag("parallel")
-@Order(1)
 final class JavaScriptClientIT {
     @RegisterExtension
     static final TestCluster CLUSTER = TestCluster.ofThree().withWeb();
+
+    /** The first argument of a script that kills no router. */
+    private static final String NO_PID = "none";
 
     private static final Path PACKAGE = Distribution.checkout().resolve("client/js");
     private static final Path COMPILER = PACKAGE.resolve("node_modules/.bin/tsc");
@@ -46,11 +48,13 @@ final class JavaScriptClientIT {
 
     @Test
     @Tag("extended")
+    @RouterProcesses(1)
     void theClientLivesThroughAFailover() throws Exception {
         runAndExpectLeaderKill("cluster.js", "nothing is lost or doubled");
     }
 
     @Test
+    @RouterProcesses(1)
     void queuesRequestsAndChatWork() throws Exception {
         runAndExpectLeaderKill("patterns.js", "survive a leader kill");
     }
@@ -58,13 +62,15 @@ final class JavaScriptClientIT {
     @Test
     @Tag("extended")
     void schedulesCancellationAndErasureWork() throws Exception {
-        assertThat(runWithRouters("withdrawing.js", CLUSTER.leader())).contains("a peer erases itself", "# fail 0");
+        assertThat(runWithRouters("withdrawing.js", CLUSTER.leader(), NO_PID))
+                .contains("a peer erases itself", "# fail 0");
     }
 
     @Test
     @Tag("extended")
     void membershipsTokensAndOrderKeysWork() throws Exception {
-        assertThat(runWithRouters("managing.js", CLUSTER.leader())).contains("blocks its order key", "# fail 0");
+        assertThat(runWithRouters("managing.js", CLUSTER.leader(), NO_PID))
+                .contains("blocks its order key", "# fail 0");
     }
 
     @Test
@@ -79,17 +85,17 @@ final class JavaScriptClientIT {
     private void runAndExpectLeaderKill(String file, String lastTest) throws Exception {
         LocalRouter leader = CLUSTER.leader();
 
-        assertThat(runWithRouters(file, leader)).contains(lastTest, "# fail 0");
+        assertThat(runWithRouters(file, leader, String.valueOf(leader.pid()))).contains(lastTest, "# fail 0");
         assertThat(leader.isRunning()).isFalse();
     }
 
-    private String runWithRouters(String file, LocalRouter leader) throws Exception {
+    private String runWithRouters(String file, LocalRouter leader, String pid) throws Exception {
         String followers = CLUSTER.routers().stream()
                 .filter(router -> !router.id().equals(leader.id()))
                 .map(JavaScriptClientIT::url)
                 .collect(Collectors.joining(" "));
-        return run("exec node --experimental-websocket --test-reporter=tap \"$PACKAGE/test/" + file + "\" "
-                + leader.pid() + " " + url(leader) + " " + followers);
+        return run("exec node --experimental-websocket --test-reporter=tap \"$PACKAGE/test/" + file + "\" " + pid + " "
+                + url(leader) + " " + followers);
     }
 
     @Test

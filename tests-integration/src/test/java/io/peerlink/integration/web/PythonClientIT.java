@@ -1,5 +1,6 @@
 package io.peerlink.integration.web;
 
+import static io.peerlink.testing.Timeouts.LONG_PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -7,6 +8,7 @@ import io.peerlink.cli.local.LocalRouter;
 import io.peerlink.client.admin.OperatorToken;
 import io.peerlink.client.identity.Identity;
 import io.peerlink.integration.support.Distribution;
+import io.peerlink.integration.support.RouterProcesses;
 import io.peerlink.integration.support.TestCluster;
 import io.peerlink.integration.support.TestIssuer;
 import io.peerlink.integration.support.Tools;
@@ -24,8 +26,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Builds the Python wheel, installs it outside the checkout, and runs its tests against three routers. */
 @Tag("parallel")
+@RouterProcesses(1)
 final class PythonClientIT {
-    private static final Duration TIMEOUT = Duration.ofMinutes(5);
     private static final Identity OPERATOR = Identity.generate("olive");
     private static final TestIssuer SHOP = new TestIssuer("shop");
 
@@ -60,7 +62,8 @@ final class PythonClientIT {
 
         Process tests = start(python, "-m", "pytest", "-q", "source/tests");
         try {
-            await().atMost(TIMEOUT).until(() -> !tests.isAlive() || Files.exists(directory.resolve("kill-leader")));
+            await().atMost(LONG_PATIENCE)
+                    .until(() -> !tests.isAlive() || Files.exists(directory.resolve("kill-leader")));
             CLUSTER.kill(CLUSTER.leader());
             Files.createFile(directory.resolve("leader-killed"));
         } finally {
@@ -94,7 +97,7 @@ final class PythonClientIT {
     }
 
     private String succeed(Process process) throws IOException, InterruptedException {
-        boolean ended = process.waitFor(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
+        boolean ended = process.waitFor(LONG_PATIENCE.toSeconds(), TimeUnit.SECONDS);
         process.descendants().forEach(ProcessHandle::destroyForcibly);
         process.destroyForcibly();
         String output = Files.readString(directory.resolve("output"));

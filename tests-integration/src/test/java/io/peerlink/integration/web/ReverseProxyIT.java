@@ -1,5 +1,6 @@
 package io.peerlink.integration.web;
 
+import static io.peerlink.testing.Timeouts.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -120,8 +121,7 @@ final class ReverseProxyIT {
                 .mapToObj(i -> CompletableFuture.supplyAsync(
                         () -> ann.get("/v1/inbox?wait=50s", CLIENT, "192.0.2.3"), task -> new Thread(task).start()))
                 .toList();
-        await().atMost(TestCluster.PATIENCE)
-                .until(() -> polls.stream().filter(CompletableFuture::isDone).count() == 3);
+        await().until(() -> polls.stream().filter(CompletableFuture::isDone).count() == 3);
         ann.send("ann", "ends the polls", CLIENT, "192.0.2.2").expect(201);
         assertThat(polls.stream().map(CompletableFuture::join).filter(poll -> poll.status() == 429))
                 .hasSize(3)
@@ -143,8 +143,7 @@ final class ReverseProxyIT {
                 server n1 127.0.0.1:%d check port %s inter 100ms fall 1 rise 1
                 """.formatted(WEB_PORT, monitoringPort))).as(token);
 
-        await().atMost(TestCluster.PATIENCE)
-                .during(Duration.ofSeconds(1))
+        await().during(Duration.ofSeconds(1))
                 .ignoreExceptions()
                 .until(() -> dora.send("dora", "refused").status() == 507);
 
@@ -156,14 +155,14 @@ final class ReverseProxyIT {
     /** Replaces the settings of the previous test. */
     private static LocalRouter restartWith(String... settings) throws IOException {
         LocalRouter router = CLUSTER.routers().get(0);
-        router.kill();
+        router.stop();
         String marker = "# settings of the test\n";
         String base = Files.readString(router.config()).split(marker, -1)[0];
         Files.writeString(router.config(), base + marker + "peerlink {\n" + String.join("\n", settings) + "\n}\n");
         router.start();
-        await().atMost(TestCluster.PATIENCE)
-                .ignoreExceptions()
+        await().ignoreExceptions()
                 .until(() -> Scrape.get(router, "/readyz").body().contains("\"serving\":true")
+                        && Scrape.get(router, "/readyz").body().contains("the router serves clients")
                         && client("127.0.0.1:" + WEB_PORT).get("/v1/info").status() == 200);
         return router;
     }
@@ -202,6 +201,6 @@ final class ReverseProxyIT {
     }
 
     private static ClusterAdmin admin(String address) {
-        return new ClusterAdmin(List.of(address), TestCluster.PATIENCE);
+        return new ClusterAdmin(List.of(address), PATIENCE);
     }
 }

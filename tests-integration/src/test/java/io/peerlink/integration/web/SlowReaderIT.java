@@ -2,6 +2,7 @@ package io.peerlink.integration.web;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.peerlink.integration.support.RouterProcesses;
 import io.peerlink.integration.support.TestCluster;
 import io.peerlink.integration.support.web.WebClient;
 import java.net.InetSocketAddress;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** A response may take longer to read than {@code connections.idle}. */
 @Tag("parallel")
 @Tag("extended")
+@RouterProcesses(1)
 final class SlowReaderIT {
     @RegisterExtension
     static final TestCluster CLUSTER =

@@ -11,6 +11,7 @@ import io.peerlink.client.GroupRole;
 import io.peerlink.client.GroupSettings;
 import io.peerlink.client.PeerLinkClient;
 import io.peerlink.client.identity.ApiToken;
+import io.peerlink.integration.support.RouterProcesses;
 import io.peerlink.integration.support.Scrape;
 import io.peerlink.integration.support.TestCluster;
 import io.peerlink.integration.support.TestIssuer;
@@ -62,7 +63,7 @@ final class WebApplicationIT {
     }
 
     private static ConditionFactory eventually() {
-        return await().atMost(TestCluster.PATIENCE).pollInterval(Duration.ofMillis(50));
+        return await().pollInterval(Duration.ofMillis(50));
     }
 
     private WebClient backEnd(String name, String issuer) {
@@ -168,6 +169,7 @@ final class WebApplicationIT {
     }
 
     @Test
+    @RouterProcesses(1)
     void postsArriveInOrderDespiteAFlakyEndpointAndAFailover() {
         WebClient sender = web.register("sender");
         WebClient service = web.register("service");

@@ -2,6 +2,7 @@ package io.peerlink.integration.web;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.peerlink.integration.support.RouterProcesses;
 import io.peerlink.integration.support.TestCluster;
 import io.peerlink.integration.support.TestIssuer;
 import io.peerlink.integration.support.web.EventReader;
@@ -107,6 +108,7 @@ final class WebChatIT {
     }
 
     @Test
+    @RouterProcesses(1)
     void theSignalStreamSurvivesALeaderKillAndEndsWithItsToken() throws IOException {
         WebClient fay = web.register("fay");
         WebClient fred = web.register("fred");

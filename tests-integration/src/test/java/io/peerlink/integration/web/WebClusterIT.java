@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.peerlink.cli.local.LocalRouter;
 import io.peerlink.integration.support.CommandResult;
 import io.peerlink.integration.support.Distribution;
+import io.peerlink.integration.support.RouterProcesses;
 import io.peerlink.integration.support.TestCluster;
 import io.peerlink.integration.support.Tools;
 import io.peerlink.integration.support.web.EventReader;
@@ -62,6 +63,7 @@ final class WebClusterIT {
     }
 
     @Test
+    @RouterProcesses(1)
     void clientsOfAFollowerLiveThroughAFailover() throws IOException {
         LocalRouter leader = CLUSTER.leader();
         WebClient carol = WebClient.of(CLUSTER.follower()).register("carol");

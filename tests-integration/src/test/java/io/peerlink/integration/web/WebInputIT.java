@@ -1,5 +1,6 @@
 package io.peerlink.integration.web;
 
+import static io.peerlink.testing.Timeouts.PATIENCE;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_16;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -10,7 +11,6 @@ import io.peerlink.client.identity.ApiToken;
 import io.peerlink.integration.support.CommandResult;
 import io.peerlink.integration.support.InProcessRouter;
 import io.peerlink.integration.support.ShellProcess;
-import io.peerlink.integration.support.TestCluster;
 import io.peerlink.integration.support.web.WebClient;
 import io.peerlink.integration.support.web.WebResponse;
 import java.nio.file.Path;
@@ -58,8 +58,8 @@ final class WebInputIT {
                 .connect()) {
             client.subscribe(received -> message.complete(received.text()));
             Worker worker = client.queue("latin-jobs").work(leased -> job.complete(leased.text()));
-            assertThat(message).succeedsWithin(TestCluster.PATIENCE).isEqualTo(TEXT);
-            assertThat(job).succeedsWithin(TestCluster.PATIENCE).isEqualTo(TEXT);
+            assertThat(message).succeedsWithin(PATIENCE).isEqualTo(TEXT);
+            assertThat(job).succeedsWithin(PATIENCE).isEqualTo(TEXT);
             worker.close();
         }
     }

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.peerlink.cli.local.LocalRouter;
 import io.peerlink.client.admin.OperatorToken;
 import io.peerlink.client.identity.Identity;
+import io.peerlink.integration.support.RouterProcesses;
 import io.peerlink.integration.support.TestCluster;
 import io.peerlink.integration.support.TestIssuer;
 import io.peerlink.integration.support.web.EventReader;
@@ -166,10 +167,9 @@ final class WebInspectionIT {
         hidden.put("/v1/me/presence/hidden", "").expect(204);
         EventReader stream = hidden.events("");
         try {
-            await().atMost(TestCluster.PATIENCE)
-                    .untilAsserted(() -> assertThat(
-                                    inspect("peers?prefix=o-&only=online").column("peers", "name", "online"))
-                            .containsExactly("o-hidden true"));
+            await().untilAsserted(() -> assertThat(
+                            inspect("peers?prefix=o-&only=online").column("peers", "name", "online"))
+                    .containsExactly("o-hidden true"));
         } finally {
             stream.close();
         }
@@ -203,7 +203,7 @@ final class WebInspectionIT {
         send(lena, "lena");
         lena.take();
 
-        await().atMost(TestCluster.PATIENCE).untilAsserted(() -> {
+        await().untilAsserted(() -> {
             assertThat(total("requests")).isGreaterThan(requests);
             assertThat(total("deliveries")).isGreaterThan(deliveries);
             // Reading the percentile does not reset it.
@@ -229,17 +229,17 @@ final class WebInspectionIT {
     }
 
     @Test
+    @RouterProcesses(1)
     void describesTheRoutersWithoutALeader() {
-        await().atMost(TestCluster.PATIENCE)
-                .untilAsserted(() -> assertThat(inspect("routers").column("routers", "router", "reachable"))
-                        .containsExactly("n1 true", "n2 true", "n3 true"));
+        await().untilAsserted(() -> assertThat(inspect("routers").column("routers", "router", "reachable"))
+                .containsExactly("n1 true", "n2 true", "n3 true"));
         WebClient atThird = operator.at(CLUSTER.routers().get(2));
-        LocalRouter killed = CLUSTER.routers().get(0);
-        LocalRouter frozen = CLUSTER.routers().get(1);
-        CLUSTER.kill(killed);
+        LocalRouter frozen = CLUSTER.routers().get(0);
+        LocalRouter stopped = CLUSTER.routers().get(1);
+        stopped.stop();
         CLUSTER.pause(frozen);
         try {
-            await().atMost(TestCluster.PATIENCE).untilAsserted(() -> {
+            await().untilAsserted(() -> {
                 WebResponse overview = atThird.get("/v1/cluster/routers").expect(200);
                 assertThat(overview.json().get("leader").isJsonNull()).isTrue();
                 assertThat(overview.column("routers", "router", "reachable"))
@@ -250,7 +250,7 @@ final class WebInspectionIT {
                     .isEqualTo("true");
         } finally {
             CLUSTER.resume(frozen);
-            CLUSTER.start(killed);
+            CLUSTER.start(stopped);
         }
     }
 }

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.peerlink.integration.support.InProcessRouter;
-import io.peerlink.integration.support.TestCluster;
 import io.peerlink.integration.support.web.WebClient;
 import io.peerlink.integration.support.web.WebResponse;
 import java.net.URLEncoder;
@@ -133,8 +132,7 @@ final class WebInteractionIT {
         worker.post("/v1/queues/quick/leases/" + lease + "/confirm", "{'jobs':['quick/1']}")
                 .expect(204);
 
-        await().atMost(TestCluster.PATIENCE)
-                .pollInterval(Duration.ofMillis(200))
+        await().pollInterval(Duration.ofMillis(200))
                 .until(() -> sender.get("/v1/conversations/brief/messages")
                                 .objects("messages")
                                 .isEmpty()

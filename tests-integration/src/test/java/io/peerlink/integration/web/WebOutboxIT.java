@@ -7,6 +7,7 @@ import com.google.gson.JsonParser;
 import io.peerlink.cli.local.LocalRouter;
 import io.peerlink.integration.support.CommandResult;
 import io.peerlink.integration.support.FileSearch;
+import io.peerlink.integration.support.RouterProcesses;
 import io.peerlink.integration.support.ShellProcess;
 import io.peerlink.integration.support.TestCluster;
 import io.peerlink.integration.support.web.WebClient;
@@ -38,7 +39,7 @@ final class WebOutboxIT {
     private final WebClient web = WebClient.of(CLUSTER.follower());
 
     private static ConditionFactory eventually() {
-        return await().atMost(TestCluster.PATIENCE).pollInterval(Duration.ofMillis(100));
+        return await().pollInterval(Duration.ofMillis(100));
     }
 
     @Test
@@ -257,6 +258,7 @@ final class WebOutboxIT {
 
     @Test
     @Tag("long")
+    @RouterProcesses(1)
     void afterAnErasureAcrossAFailoverNoFileHoldsThePeersContent() throws IOException {
         String secret = "secret-" + UUID.randomUUID();
         String kept = "kept-" + UUID.randomUUID();

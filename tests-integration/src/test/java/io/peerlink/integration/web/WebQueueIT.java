@@ -3,6 +3,7 @@ package io.peerlink.integration.web;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.peerlink.integration.support.RouterProcesses;
 import io.peerlink.integration.support.TestCluster;
 import io.peerlink.integration.support.web.WebClient;
 import io.peerlink.integration.support.web.WebResponse;
@@ -201,6 +202,7 @@ final class WebQueueIT {
     }
 
     @Test
+    @RouterProcesses(1)
     void aLeaseAndARequestSurviveALeaderKill() {
         Fixture queue = queue("e", ",'lease':'1m'");
         CompletableFuture<WebResponse> request =

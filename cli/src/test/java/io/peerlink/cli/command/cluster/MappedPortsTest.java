@@ -1,5 +1,6 @@
 package io.peerlink.cli.command.cluster;
 
+import static io.peerlink.testing.Timeouts.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grpc.Server;
@@ -16,7 +17,6 @@ import io.peerlink.protocol.v1.RouterAddress;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
@@ -26,7 +26,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Behind port mappings, the leader's advertised address leads elsewhere. The address that the user gave wins. */
 final class MappedPortsTest {
-    private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     private final Router advertised = new Router("unrelated", true);
     private final Router follower = new Router("n1", false);
@@ -41,7 +40,7 @@ final class MappedPortsTest {
 
     @Test
     void administrationUsesTheGivenAddressOfTheLeader() {
-        ClusterAdmin admin = new ClusterAdmin(List.of(follower.address(), leader.address()), TIMEOUT);
+        ClusterAdmin admin = new ClusterAdmin(List.of(follower.address(), leader.address()), PATIENCE);
 
         assertThat(admin.leaderAddress()).isEqualTo(leader.address());
     }
@@ -49,14 +48,14 @@ final class MappedPortsTest {
     @Test
     void administrationWaitsForAGivenLeaderThatIsNotReadyYet() {
         leader.callsUntilReady = 2;
-        ClusterAdmin admin = new ClusterAdmin(List.of(follower.address(), leader.address()), TIMEOUT);
+        ClusterAdmin admin = new ClusterAdmin(List.of(follower.address(), leader.address()), PATIENCE);
 
         assertThat(admin.leaderAddress()).isEqualTo(leader.address());
     }
 
     @Test
     void theAdvertisedAddressIsUsedWhenTheLeaderWasNotGiven() {
-        assertThat(new ClusterAdmin(List.of(follower.address()), TIMEOUT).leaderAddress())
+        assertThat(new ClusterAdmin(List.of(follower.address()), PATIENCE).leaderAddress())
                 .isEqualTo(advertised.address());
     }
 

@@ -1,5 +1,6 @@
 package io.peerlink.cli.command.peer;
 
+import static io.peerlink.testing.Timeouts.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.catchThrowable;
@@ -11,7 +12,6 @@ import io.peerlink.client.ConnectionState;
 import io.peerlink.client.PeerLinkClient;
 import io.peerlink.client.PendingMessages;
 import java.lang.reflect.Proxy;
-import java.time.Duration;
 import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -53,7 +53,7 @@ final class ListenCommandTest {
                 () -> false,
                 () -> ended.complete(null));
 
-        assertThat(ended).succeedsWithin(Duration.ofSeconds(30));
+        assertThat(ended).succeedsWithin(PATIENCE);
         assertThat(answers).isExhausted();
     }
 
@@ -77,7 +77,7 @@ final class ListenCommandTest {
                 ListenCommand.peekFinished(left, printing),
                 () -> ended.complete(null));
 
-        assertThat(ended).succeedsWithin(Duration.ofSeconds(30));
+        assertThat(ended).succeedsWithin(PATIENCE);
         assertThat(looks).as("a slow reader is waited for").hasValue(4);
     }
 

@@ -1,5 +1,6 @@
 package io.peerlink.server.edge.auth;
 
+import static io.peerlink.testing.Timeouts.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -304,7 +305,8 @@ final class JwtVerifierTest {
         assertThat(verifier.verify(knownKey, NOW_MS)).isCompleted();
         assertThat(waiters.get(JwksCache.WAITERS_MAX)).isCompletedExceptionally();
         assertThat(waiters.get(0)).isNotDone();
-        assertThatThrownBy(() -> waiters.get(0).get(20, TimeUnit.SECONDS)).hasMessageContaining("not available");
+        assertThatThrownBy(() -> waiters.get(0).get(PATIENCE.toSeconds(), TimeUnit.SECONDS))
+                .hasMessageContaining("not available");
         assertThat(downloads).hasValue(2);
     }
 
@@ -397,7 +399,7 @@ final class JwtVerifierTest {
 
     private static Principal verify(JwtVerifier verifier, String jwt) {
         return verifier.verify(jwt, NOW_MS)
-                .orTimeout(20, TimeUnit.SECONDS)
+                .orTimeout(PATIENCE.toSeconds(), TimeUnit.SECONDS)
                 .join()
                 .holder();
     }

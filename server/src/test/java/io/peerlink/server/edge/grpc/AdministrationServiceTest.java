@@ -86,7 +86,6 @@ import org.junit.jupiter.api.io.TempDir;
  */
 final class AdministrationServiceTest {
     private static final LogPosition POSITION = new LogPosition(3, 7);
-    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     @TempDir
     private Path directory;
@@ -122,7 +121,7 @@ final class AdministrationServiceTest {
         assertThat(sent).isEmpty();
         proof.answer.complete(null);
         assertThat(checkpoints).hasValue(1);
-        await().atMost(TIMEOUT).untilAsserted(() -> assertThat(ended).isCompleted());
+        await().untilAsserted(() -> assertThat(ended).isCompleted());
         assertThat(sent.get(0).getHeader().getIndex()).isEqualTo(POSITION.index());
     }
 
@@ -160,7 +159,7 @@ final class AdministrationServiceTest {
         backup(true);
 
         assertThat(checkpoints).hasValue(1);
-        await().atMost(TIMEOUT).untilAsserted(() -> assertThat(ended).isCompleted());
+        await().untilAsserted(() -> assertThat(ended).isCompleted());
         assertThat(proof.requests).hasValue(0);
     }
 

@@ -1,5 +1,6 @@
 package io.peerlink.server.edge.web;
 
+import static io.peerlink.testing.Timeouts.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.peerlink.server.edge.webhook.Destination;
@@ -29,13 +30,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Posts to a loopback socket that responds with exact bytes. */
 final class WebhookClientTest {
     private static final WebhookClient CLIENT = new WebhookClient();
-    private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final String END = "Content-Length: 0\r\nConnection: close\r\n\r\n";
 
     private final ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
 
     WebhookClientTest() throws IOException {
-        server.setSoTimeout((int) TIMEOUT.toMillis());
+        server.setSoTimeout((int) PATIENCE.toMillis());
     }
 
     @AfterEach
@@ -54,7 +54,7 @@ final class WebhookClientTest {
                 List.of(server.getInetAddress()),
                 Map.of(),
                 new byte[bytes],
-                TIMEOUT);
+                PATIENCE);
     }
 
     /** Responds after the request's headers, and closes the connection without reading the body. */

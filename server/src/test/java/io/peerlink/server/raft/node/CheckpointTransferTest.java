@@ -1,5 +1,6 @@
 package io.peerlink.server.raft.node;
 
+import static io.peerlink.testing.Timeouts.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -37,7 +38,6 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** A leader sends its checkpoint to a router that is being added, n3. */
 @Tag("extended")
 final class CheckpointTransferTest {
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
 
     @TempDir
     private Path directory;
@@ -80,7 +80,7 @@ final class CheckpointTransferTest {
 
         CompletableFuture<MembershipOutcome> change = add(leader);
 
-        await().atMost(PATIENCE).until(() -> !halts.isEmpty() || change.isDone());
+        await().until(() -> !halts.isEmpty() || change.isDone());
         assertThat(halts).isNotEmpty().allMatch(halt -> halt.startsWith("n1 DAMAGED " + table));
         assertThat(directory.resolve("n1/verify-at-start")).exists();
         assertThat(receiver.newestCheckpoint()).isEmpty();
@@ -92,7 +92,7 @@ final class CheckpointTransferTest {
         try (ScriptedFollower receiver = new ScriptedFollower(ports.get(2))) {
             receiver.answerHeartbeats();
             CompletableFuture<MembershipOutcome> change = add(leader);
-            await().atMost(PATIENCE).until(() -> receiver.chunks() > 0);
+            await().until(() -> receiver.chunks() > 0);
 
             nodes.remove(1 - nodes.indexOf(leader)).close();
 
@@ -121,8 +121,7 @@ final class CheckpointTransferTest {
         for (int number = 1; number <= voters; number++) {
             start(number, voters, false);
         }
-        RaftNode leader = await().atMost(PATIENCE)
-                .until(
+        RaftNode leader = await().until(
                         () -> nodes.stream()
                                 .filter(node -> node.servingTerm().isPresent())
                                 .findAny(),
@@ -131,7 +130,7 @@ final class CheckpointTransferTest {
         leader.log()
                 .append(Batch.newBuilder().setFormat(Formats.BASELINE).build())
                 .join();
-        await().atMost(PATIENCE).until(() -> leader.status().appliedIndex() > 0);
+        await().until(() -> leader.status().appliedIndex() > 0);
         leader.takeCheckpoint();
         return leader;
     }

@@ -1,5 +1,6 @@
 package io.peerlink.server.raft.node;
 
+import static io.peerlink.testing.Timeouts.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -13,7 +14,6 @@ import io.peerlink.server.raft.Stubs;
 import io.peerlink.server.raft.transport.RaftMembers;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -41,7 +41,6 @@ import org.junit.jupiter.api.io.TempDir;
 final class LogTruncationTest {
     private static final String FOLLOWER = "truncating";
     private static final String WORKER_START = "SegmentedRaftLogWorker.runWorker";
-    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     private final CompletableFuture<Boolean> disk = new CompletableFuture<>();
     private ServerConfig config;
@@ -82,12 +81,10 @@ final class LogTruncationTest {
             CompletableFuture<AppendEntriesReplyProto> first;
             try {
                 await("the follower has loaded its log")
-                        .atMost(TIMEOUT)
                         .ignoreExceptions()
                         .until(() -> heartbeat().getNextIndex() == 11);
                 first = append(2, 5, 7);
                 await("entries 5 to 7 have replaced 5 to 10 in memory")
-                        .atMost(TIMEOUT)
                         .until(() -> heartbeat().getNextIndex() == 8);
 
                 assertThat(confirmed(append(2, 5, 7)))
@@ -112,7 +109,7 @@ final class LogTruncationTest {
     }
 
     private static long confirmed(CompletableFuture<AppendEntriesReplyProto> reply) {
-        assertThat(reply).succeedsWithin(TIMEOUT);
+        assertThat(reply).succeedsWithin(PATIENCE);
         return reply.join().getMatchIndex();
     }
 

@@ -15,7 +15,6 @@ import io.peerlink.server.raft.tunnel.TunnelService;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -53,8 +52,7 @@ final class RatisTrio implements AutoCloseable {
     RaftServer startMajority(ServerInterceptor... faults) throws IOException {
         start("n1", faults);
         start("n2", faults);
-        return await().atMost(Duration.ofMinutes(1))
-                .until(
+        return await().until(
                         () -> servers.stream()
                                 .filter(server -> division(server).getInfo().isLeaderReady())
                                 .findAny(),

@@ -1,5 +1,6 @@
 package io.peerlink.server.raft.tunnel;
 
+import static io.peerlink.testing.Timeouts.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.peerlink.server.raft.RouterStatus.Member;
@@ -56,7 +57,7 @@ final class TunnelClientTest {
     private static Tunnel.End end(TunnelClient client, Member router) {
         CompletableFuture<Tunnel.End> end = new CompletableFuture<>();
         client.open(router, new byte[1], new Ending(end));
-        return end.orTimeout(1, TimeUnit.MINUTES).join();
+        return end.orTimeout(PATIENCE.toSeconds(), TimeUnit.SECONDS).join();
     }
 
     private record Ending(CompletableFuture<Tunnel.End> result) implements Tunnel.Listener {

@@ -1,5 +1,6 @@
 package org.apache.ratis.server.impl;
 
+import static io.peerlink.testing.Timeouts.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -32,7 +33,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Ratis takes a snapshot between the apply thread's check and its wait, so a blocking snapshot holds that window open. */
 final class ApplyThreadTest {
-    private static final Duration TIMEOUT = Duration.ofSeconds(30);
     /** Ratis' own timeout. */
     private static final long RECHECK_MS = 100;
 
@@ -48,15 +48,14 @@ final class ApplyThreadTest {
         try (RaftServer server = server(directory)) {
             server.start();
             RaftServerImpl division = (RaftServerImpl) server.getDivision(groupId);
-            await().atMost(TIMEOUT).until(division.getInfo()::isLeaderReady);
+            await().until(division.getInfo()::isLeaderReady);
             write(server).join();
 
             assertThat(millisToApplyMissedCommit(server, division, unused -> {}))
                     .as("Ratis alone")
                     .isGreaterThanOrEqualTo(RECHECK_MS);
             // Repeated, because a busy machine can delay any one attempt.
-            await().atMost(TIMEOUT)
-                    .until(() -> millisToApplyMissedCommit(server, division, ApplyThread::wakeIfBehind) < RECHECK_MS);
+            await().until(() -> millisToApplyMissedCommit(server, division, ApplyThread::wakeIfBehind) < RECHECK_MS);
         }
     }
 
@@ -69,14 +68,14 @@ final class ApplyThreadTest {
         entered.acquireUninterruptibly();
         long committed = division.getRaftLog().getLastCommittedIndex();
         CompletableFuture<RaftClientReply> written = write(server);
-        await().atMost(TIMEOUT).until(() -> division.getRaftLog().getLastCommittedIndex() > committed);
+        await().until(() -> division.getRaftLog().getLastCommittedIndex() > committed);
         long start;
         // The leader commits and signals under this lock.
         synchronized (division) {
             start = System.nanoTime();
         }
         released.release();
-        await().atMost(TIMEOUT).pollInterval(Duration.ofMillis(5)).until(() -> {
+        await().pollInterval(Duration.ofMillis(5)).until(() -> {
             poll.accept(division);
             return written.isDone() && second.isDone();
         });
@@ -86,7 +85,7 @@ final class ApplyThreadTest {
     private CompletableFuture<RaftClientReply> snapshot(RaftServerImpl division) {
         return division.getSnapshotRequestHandler()
                 .takingSnapshotAsync(SnapshotManagementRequest.newCreate(
-                        client, id, groupId, callIds.incrementAndGet(), 4 * TIMEOUT.toMillis(), 1));
+                        client, id, groupId, callIds.incrementAndGet(), 4 * PATIENCE.toMillis(), 1));
     }
 
     private CompletableFuture<RaftClientReply> write(RaftServer server) {

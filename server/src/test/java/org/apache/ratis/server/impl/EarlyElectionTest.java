@@ -1,5 +1,6 @@
 package org.apache.ratis.server.impl;
 
+import static io.peerlink.testing.Timeouts.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -36,7 +37,8 @@ final class EarlyElectionTest {
     void lostElectionStopsWaitingForSilentRouter() throws InterruptedException {
         LeaderElection election = LeaderElection.newInstance(candidate, false);
         election.start();
-        assertThat(candidate.asked.await(10, TimeUnit.SECONDS)).isTrue();
+        assertThat(candidate.asked.await(PATIENCE.toSeconds(), TimeUnit.SECONDS))
+                .isTrue();
         // The request runs on another thread. An election that is shut down before it waits ends by itself.
         await().until(() -> Thread.getAllStackTraces().keySet().stream()
                 .anyMatch(thread -> candidate.group.equals(thread.getThreadGroup())

@@ -1,5 +1,7 @@
 package io.peerlink.integration.compatibility.answers;
 
+import static io.peerlink.testing.Timeouts.PATIENCE;
+
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import java.io.IOException;
@@ -49,7 +51,6 @@ final class Scene {
             Map.entry("url", "@origin@/"));
 
     private static final Pattern PLACEHOLDER = Pattern.compile("@([a-zA-Z]+)@");
-    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     private final HttpClient http;
     private final String base;
@@ -241,7 +242,7 @@ final class Scene {
 
     private Response send(String method, String target, String token, Map<String, String> headers, String body) {
         HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(base + target))
-                .timeout(TIMEOUT)
+                .timeout(PATIENCE)
                 .method(method, HttpRequest.BodyPublishers.ofString(body, StandardCharsets.ISO_8859_1));
         headers.forEach(request::header);
         if (!token.isEmpty()) {

@@ -1,11 +1,11 @@
 package io.peerlink.integration.sdk.scenarios;
 
+import static io.peerlink.testing.Timeouts.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
-import io.peerlink.integration.support.TestCluster;
 import io.peerlink.integration.support.TestIssuer;
 import io.peerlink.integration.support.web.WebClient;
 import io.peerlink.integration.support.web.WebResponse;
@@ -51,7 +51,7 @@ final class ScenarioRun {
             Runnable check = () ->
                     assertThat(result(parts[0]).replaceFirst("^!", "")).as(line).isEqualTo(expected(parts[1]));
             if (line.contains(" ~> ")) {
-                await().atMost(TestCluster.PATIENCE)
+                await().atMost(PATIENCE)
                         .dontCatchUncaughtExceptions()
                         .pollInSameThread()
                         .untilAsserted(check::run);
@@ -72,7 +72,7 @@ final class ScenarioRun {
 
     private String result(String call) {
         return (call.equals("await") ? background : start(call))
-                .completeOnTimeout("!no result", TestCluster.PATIENCE.toSeconds(), TimeUnit.SECONDS)
+                .completeOnTimeout("!no result", PATIENCE.toSeconds(), TimeUnit.SECONDS)
                 .join();
     }
 

@@ -1,9 +1,11 @@
 package io.peerlink.integration.sdk.scenarios;
 
+import static io.peerlink.testing.Timeouts.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.peerlink.cli.local.LocalRouter;
 import io.peerlink.integration.support.Distribution;
+import io.peerlink.integration.support.RouterProcesses;
 import io.peerlink.integration.support.TestCluster;
 import io.peerlink.integration.support.TestIssuer;
 import io.peerlink.integration.support.Tools;
@@ -32,6 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Runs {@code sdk-scenarios.txt} with each SDK, concurrently and against one router. */
 @Tag("parallel")
 @Tag("extended")
+@RouterProcesses(1)
 final class SdkScenariosIT {
     private static final TestIssuer ISSUER = new TestIssuer("shop");
 
@@ -95,7 +98,7 @@ final class SdkScenariosIT {
             throws Exception {
         for (String line : scenario.subList(1, scenario.size())) {
             if (faults.containsKey(line)) {
-                faults.get(line).await(TestCluster.PATIENCE.toSeconds(), TimeUnit.SECONDS);
+                faults.get(line).await(PATIENCE.toSeconds(), TimeUnit.SECONDS);
             } else {
                 run.step(line);
             }

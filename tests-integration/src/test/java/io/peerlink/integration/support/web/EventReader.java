@@ -1,10 +1,10 @@
 package io.peerlink.integration.support.web;
 
+import static io.peerlink.testing.Timeouts.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
-import io.peerlink.integration.support.TestCluster;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -29,7 +29,7 @@ public final class EventReader implements AutoCloseable {
 
     /** The data of the next event, checked against the OpenAPI description. */
     public JsonObject next() throws IOException {
-        long deadline = System.nanoTime() + TestCluster.PATIENCE.toNanos();
+        long deadline = System.nanoTime() + PATIENCE.toNanos();
         for (String line = lines.readLine(); line != null && System.nanoTime() < deadline; line = lines.readLine()) {
             if (line.startsWith("id: ")) {
                 lastId = line.substring("id: ".length());

@@ -1,7 +1,8 @@
 package io.peerlink.integration.support.web;
 
+import static io.peerlink.testing.Timeouts.PATIENCE;
+
 import io.peerlink.cli.local.LocalRouter;
-import io.peerlink.integration.support.TestCluster;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.Socket;
@@ -18,7 +19,7 @@ public final class RawHttp implements AutoCloseable {
     public RawHttp(LocalRouter router) throws IOException {
         URI address = URI.create("http://" + router.webAddress());
         this.socket = new Socket(address.getHost(), address.getPort());
-        socket.setSoTimeout((int) TestCluster.PATIENCE.toMillis());
+        socket.setSoTimeout((int) PATIENCE.toMillis());
     }
 
     /** Sends one request on a new connection, and returns the response. Line feeds stand for CRLF. */

@@ -1,7 +1,8 @@
 package io.peerlink.integration.support.web;
 
+import static io.peerlink.testing.Timeouts.PATIENCE;
+
 import io.peerlink.cli.local.LocalRouter;
-import io.peerlink.integration.support.TestCluster;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -136,7 +137,7 @@ public record WebClient(HttpClient http, String base, String token) {
 
     private HttpRequest.Builder builder(String target, String... headers) {
         HttpRequest.Builder builder =
-                HttpRequest.newBuilder(URI.create(base + target)).timeout(TestCluster.PATIENCE);
+                HttpRequest.newBuilder(URI.create(base + target)).timeout(PATIENCE);
         if (!token.isEmpty()) {
             builder.header("Authorization", "Bearer " + token);
         }

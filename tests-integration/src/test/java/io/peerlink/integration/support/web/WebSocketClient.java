@@ -1,10 +1,10 @@
 package io.peerlink.integration.support.web;
 
+import static io.peerlink.testing.Timeouts.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
-import io.peerlink.integration.support.TestCluster;
 import java.net.URI;
 import java.net.http.WebSocket;
 import java.util.Objects;
@@ -45,7 +45,7 @@ public final class WebSocketClient implements AutoCloseable, WebSocket.Listener 
     public JsonObject next() {
         socket.request(1);
         try {
-            String message = messages.poll(TestCluster.PATIENCE.toSeconds(), TimeUnit.SECONDS);
+            String message = messages.poll(PATIENCE.toSeconds(), TimeUnit.SECONDS);
             return JsonParser.parseString(Objects.requireNonNull(message, "no frame arrived"))
                     .getAsJsonObject();
         } catch (InterruptedException e) {

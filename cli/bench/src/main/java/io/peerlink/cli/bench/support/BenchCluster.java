@@ -7,7 +7,6 @@ import io.peerlink.cli.local.RouterPlacement;
 import io.peerlink.cli.tls.ClusterCertificates;
 import io.peerlink.client.PeerLinkClient;
 import io.peerlink.client.RouterTrust;
-import io.peerlink.client.admin.ClusterClient;
 import io.peerlink.client.identity.Identity;
 import java.io.IOException;
 import java.net.URI;
@@ -117,14 +116,10 @@ public final class BenchCluster implements AutoCloseable {
                 timeout,
                 () -> cluster.routers().stream().allMatch(cluster::canElect));
         // Until then, a follower relays sessions, and it ends them afterwards.
-        try (ClusterClient client = new ClusterClient(timeout, trust)) {
-            Polling.until(
-                    "the newest log format",
-                    timeout,
-                    () -> cluster.servers().stream()
-                            .map(client::logFormats)
-                            .allMatch(formats -> formats.inForce() == formats.supported()));
-        }
+        Polling.until(
+                "the newest log format",
+                timeout,
+                () -> cluster.routers().stream().allMatch(cluster::hasNewestFormat));
     }
 
     public RouterTrust trust() {

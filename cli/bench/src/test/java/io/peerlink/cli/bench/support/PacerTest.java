@@ -1,5 +1,6 @@
 package io.peerlink.cli.bench.support;
 
+import static io.peerlink.testing.Timeouts.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.concurrent.CountDownLatch;
@@ -21,7 +22,7 @@ final class PacerTest {
                 behind.countDown();
             }
         });
-        assertThat(behind.await(30, TimeUnit.SECONDS)).isTrue();
+        assertThat(behind.await(PATIENCE.toSeconds(), TimeUnit.SECONDS)).isTrue();
 
         assertThat(pacer.stop()).isGreaterThan(1_000_000);
         assertThat(calls).hasValueLessThan(1_000_000);
@@ -31,7 +32,7 @@ final class PacerTest {
     void missesNoCallsAtASustainableRate() throws InterruptedException {
         CountDownLatch calls = new CountDownLatch(20);
         Pacer pacer = new Pacer(100, due -> calls.countDown());
-        assertThat(calls.await(30, TimeUnit.SECONDS)).isTrue();
+        assertThat(calls.await(PATIENCE.toSeconds(), TimeUnit.SECONDS)).isTrue();
 
         assertThat(pacer.stop()).isZero();
     }

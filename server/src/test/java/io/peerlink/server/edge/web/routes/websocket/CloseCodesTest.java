@@ -1,5 +1,6 @@
 package io.peerlink.server.edge.web.routes.websocket;
 
+import static io.peerlink.testing.Timeouts.PATIENCE;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -65,12 +66,12 @@ final class CloseCodesTest {
 
     private void assertLost() throws Exception {
         assertThat(CloseCodes.ofFailure(firstFailure())).isEmpty();
-        closed.get(30, TimeUnit.SECONDS);
+        closed.get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
         assertThat(failures).allMatch(failure -> CloseCodes.ofFailure(failure).isEmpty());
     }
 
     private Throwable firstFailure() throws InterruptedException {
-        Throwable failure = failures.poll(30, TimeUnit.SECONDS);
+        Throwable failure = failures.poll(PATIENCE.toSeconds(), TimeUnit.SECONDS);
         return Objects.requireNonNull(failure, "the socket reported no failure");
     }
 
@@ -85,7 +86,7 @@ final class CloseCodesTest {
                 .actualPort();
         Socket client = new Socket(HOST, port);
         client.getOutputStream().write(UPGRADE.getBytes(US_ASCII));
-        opened.get(30, TimeUnit.SECONDS);
+        opened.get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
         return client;
     }
 }
