@@ -21,13 +21,14 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
  * A router is replaced under steady load, over a link on which the checkpoint transfer outlasts the retained log. The class
- * runs alone, because it expects a lag of less than a second.
+ * runs alone, because it expects a short lag.
  */
 @Tag("extended")
 @RouterProcesses(3)
@@ -41,6 +42,9 @@ final class CatchUpIT {
     private static final int LOAD_BODY_BYTES = 40_000;
 
     private static final long LOAD_PERIOD_MS = 100;
+
+    /** The lag is measured in time, because the number of entries per second depends on the machine. */
+    private static final Duration LAG_MAX = Duration.ofSeconds(3);
 
     @RegisterExtension
     static final TestCluster CLUSTER =
@@ -84,10 +88,13 @@ final class CatchUpIT {
                         .replace(
                                 lost.id(),
                                 new RouterAddress(replacement.id(), replacement.clientAddress(), link.address()));
+                // Each poll compares with what the leader had committed at the previous poll.
+                AtomicLong committed = new AtomicLong(Long.MAX_VALUE);
                 await("the replacement keeps up with the load")
-                        .until(() -> CLUSTER.info(leader).log().committed()
-                                        - CLUSTER.info(replacement).log().applied()
-                                < 50);
+                        .pollInterval(LAG_MAX)
+                        .until(() -> CLUSTER.info(replacement).log().applied()
+                                >= committed.getAndSet(
+                                        CLUSTER.info(leader).log().committed()));
 
                 assertThat(link.forwardedBytes()).isGreaterThan((long) BODIES * BODY_BYTES);
                 assertThat(Files.readAllLines(replacement.log()))
