@@ -1,6 +1,7 @@
 package io.peerlink.integration.support;
 
 import java.lang.reflect.AnnotatedElement;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.ClassDescriptor;
@@ -30,13 +31,14 @@ public final class ProcessBudget implements BeforeAllCallback, ClassOrderer {
     @Override
     public void orderClasses(ClassOrdererContext context) {
         context.getClassDescriptors()
-                .sort(Comparator.<ClassDescriptor>comparingInt(each -> rank(of(each.getTestClass())))
+                .sort(Comparator.<ClassDescriptor>comparingInt(each -> -mostOf(each.getTestClass()))
                         .thenComparing(each -> each.getTestClass().getName()));
     }
 
-    /** Classes that leave room for exactly one more process come first, while the other worker still has classes that fit beside them. */
-    private static int rank(int processes) {
-        return processes == PROCESSES_MAX - 1 ? Integer.MIN_VALUE : -processes;
+    private static int mostOf(Class<?> test) {
+        return Arrays.stream(test.getDeclaredMethods())
+                .mapToInt(ProcessBudget::of)
+                .reduce(of(test), Math::max);
     }
 
     @Override
