@@ -48,8 +48,8 @@
     <release.skip>true</release.skip>
     <!-- The tag of the unit tests that only the extended and long suites run. -->
     <unit.excluded>extended</unit.excluded>
-    <!-- JVM options of test processes, which end before the optimising compiler pays for itself. -->
-    <!-- That mode shrinks the code cache to 48 MB, which a JVM with many routers would fill. -->
+    <!-- JVM options of test processes, which end before the optimising compiler pays for itself.
+         Without that compiler the default code cache is 48 MB, which a JVM with many routers fills. -->
     <short.life>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=160m</short.life>
     <!-- The cores that a test's routers see. With four, a router has several web event loops and a writer thread. -->
     <router.cores>4</router.cores>
@@ -314,6 +314,16 @@
       <!-- The command of docs/installation.md. -->
       <id>installation</id>
       <activation><property><name>maven.test.skip</name></property></activation>
+      <properties>
+        <release.skip>false</release.skip>
+        <optimize.skip>false</optimize.skip>
+        <sbom.skip>${checks.skip}</sbom.skip>
+      </properties>
+    </profile>
+    <profile>
+      <!-- Scripts that run "mvn -DskipTests package" expect the archives. -->
+      <id>skip-tests</id>
+      <activation><property><name>skipTests</name></property></activation>
       <properties>
         <release.skip>false</release.skip>
         <optimize.skip>false</optimize.skip>
