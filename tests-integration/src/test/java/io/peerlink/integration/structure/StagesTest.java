@@ -24,17 +24,17 @@ final class StagesTest {
 
     @Test
     void theScriptNamesEveryTestClassThatMavenDoesNotFind() throws IOException {
-        List<String> unfound = new ArrayList<>();
+        List<String> runByName = new ArrayList<>();
         for (Path source : Checkout.javaSources()) {
             if (!FOUND_BY_MAVEN
                             .matcher(Checkout.root().relativize(source).toString())
                             .matches()
                     && TEST_METHOD.matcher(Files.readString(source)).find()) {
-                unfound.add(source.getFileName().toString().replace(".java", ""));
+                runByName.add(source.getFileName().toString().replace(".java", ""));
             }
         }
 
-        assertThat(read(".ci/run").split("\\W+", -1)).containsAll(unfound);
+        assertThat(runByName).isNotEmpty().isSubsetOf(read(".ci/run").split("\\W+", -1));
     }
 
     @Test
