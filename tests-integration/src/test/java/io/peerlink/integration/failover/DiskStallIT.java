@@ -19,7 +19,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The leader's syncs hang without an error, as with a failed controller or an unreachable network disk. */
 @Tag("parallel")
-@Tag("extended")
+@Tag("long")
 @RouterProcesses(3)
 final class DiskStallIT {
     /** Holds the named pipes that simulate hung disks; see hung-disk.btm. */

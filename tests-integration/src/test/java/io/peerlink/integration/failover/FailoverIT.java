@@ -47,7 +47,7 @@ final class FailoverIT {
     }
 
     @Test
-    @Tag("extended")
+    @Tag("long")
     void rollingRestartCausesNoClientErrors() {
         try (SteadyLoad load = SteadyLoad.start(CLUSTER, "rolling")) {
             List<LocalRouter> routers = CLUSTER.routers();

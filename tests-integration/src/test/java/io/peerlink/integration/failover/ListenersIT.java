@@ -116,6 +116,7 @@ final class ListenersIT {
     }
 
     @Test
+    @Tag("long")
     void aPurgeWaitsForAListener() throws IOException {
         String secret = "a secret that only a listener keeps";
         String erasure = "/v1/cluster/erasures/eve";
@@ -136,6 +137,7 @@ final class ListenersIT {
     }
 
     @Test
+    @Tag("long")
     void votersServeAndPurgeTheirLogWhileTheListenersAreFrozen() {
         LocalRouter leader = CLUSTER.leader();
         listeners().forEach(CLUSTER::pause);
@@ -171,6 +173,7 @@ final class ListenersIT {
     }
 
     @Test
+    @Tag("long")
     void aListenerJoinsFromACheckpointIsReplacedAndRemoved() throws IOException {
         LocalRouter leader = CLUSTER.leader();
         purgeLog(leader, "join-filler");

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The marketplace in {@code client/js/example}, started with its own command from a copy of the distribution's clients. */
-@Tag("extended")
+@Tag("long")
 @RouterProcesses(1)
 final class MarketExampleIT {
     private static final Path EXAMPLE = Distribution.checkout().resolve("client/js/example");

@@ -252,6 +252,7 @@ final class ServingRoutersIT {
     }
 
     @Test
+    @Tag("long")
     void aStoppingRouterEndsItsSessionsGraduallyAndEndsAnEventStream() throws IOException {
         WebClient web = WebClient.of(first);
         List<WebSocketClient> sockets = new ArrayList<>();

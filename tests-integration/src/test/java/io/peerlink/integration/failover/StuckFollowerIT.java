@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
  * keep sending entries that the follower rejects.
  */
 @Tag("parallel")
-@Tag("extended")
+@Tag("long")
 @RouterProcesses(3)
 final class StuckFollowerIT {
     /** The wait ends before the next tick, so only Ratis' heartbeats can repair the follower. */

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The JavaScript client's timeline on several devices. The tests are in {@code tests-integration/js}. */
-@Tag("extended")
+@Tag("long")
 @RouterProcesses(1)
 final class TimelineIT {
     @RegisterExtension

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * A router is replaced under steady load, over a link on which the checkpoint transfer outlasts the retained log. The class
  * runs alone, because it expects a short lag.
  */
-@Tag("extended")
+@Tag("long")
 @RouterProcesses(3)
 final class CatchUpIT {
     private static final int BODY_BYTES = 250_000;

@@ -104,6 +104,7 @@ final class LostDiskIT {
     }
 
     @Test
+    @Tag("long")
     void anEmptyRouterDoesNotVoteAsItsPredecessor() throws Exception {
         LocalRouter survivor = CLUSTER.leader();
         LocalRouter lost = CLUSTER.follower();
@@ -122,6 +123,7 @@ final class LostDiskIT {
     }
 
     @Test
+    @Tag("long")
     void aReplacementCanBeReplacedAndItsOldDiskIsRefused() throws Exception {
         LocalRouter router = CLUSTER.follower();
         wipe(router);
@@ -155,6 +157,7 @@ final class LostDiskIT {
     }
 
     @Test
+    @Tag("long")
     void anEmptyMajorityDoesNotFoundASecondCluster() throws Exception {
         try (LocalCluster cluster = LocalCluster.prepare(Distribution.home(), aside, 3, "join-when-empty = true")) {
             List<LocalRouter> empty = cluster.routers().subList(0, 2);

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The leader's only follower needs a checkpoint, over a link on which each chunk takes longer than an election timeout. */
 @Tag("parallel")
-@Tag("extended")
+@Tag("long")
 @RouterProcesses(3)
 final class SlowCheckpointIT {
     private static final int BODY_BYTES = 250_000;

@@ -164,6 +164,7 @@ final class LoadBalancerIT {
     }
 
     @Test
+    @Tag("long")
     @RouterProcesses(1)
     void tokensWorkThroughTlsTerminationAcrossALeaderKill() throws IOException {
         String address = proxy().address(TERMINATED);
@@ -290,6 +291,7 @@ final class LoadBalancerIT {
     }
 
     @Test
+    @Tag("long")
     void theCommandLineAdministersTheClusterThroughOneAddress() throws Exception {
         String leader = CLUSTER.leader().id();
 

@@ -51,6 +51,7 @@ public final class CheckpointIT {
             TestCluster.ofThree().with("raft { checkpoint-entries = " + CHECKPOINT_ENTRIES + ", keep-entries = 50 }");
 
     @Test
+    @Tag("long")
     void clusterRestartsFromItsCheckpoints() {
         try (SteadyLoad load = SteadyLoad.start(CLUSTER, "checkpoint")) {
             LocalRouter leader = CLUSTER.leader();
@@ -93,6 +94,7 @@ public final class CheckpointIT {
      * 100 MB would add many seconds to each later test.
      */
     @Test
+    @Tag("long")
     @Order(Integer.MAX_VALUE)
     void replacedRouterCatchesUpWith100Megabytes() {
         for (int round = 0; round < ROUNDS_TO_100_MB; round++) {

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** An idle router with the default Raft settings frees the disk space of messages that it no longer retains. */
 @Tag("parallel")
-@Tag("extended")
+@Tag("long")
 @RouterProcesses(1)
 final class DiskUseIT {
     private static final int BODY_BYTES = 250_000;

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Follows the runbook of a restore: nothing that was revoked after the backup acts before the operator has revoked it again. */
 @Tag("parallel")
-@Tag("extended")
+@Tag("long")
 final class HeldRestoreIT {
     private static final Duration DELAY = Duration.ofSeconds(10);
 

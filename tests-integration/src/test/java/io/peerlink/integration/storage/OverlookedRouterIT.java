@@ -30,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** An operator restores a cluster, and leaves some routers of the old one running. */
 @Tag("parallel")
-@Tag("extended")
+@Tag("long")
 @RouterProcesses(4)
 final class OverlookedRouterIT {
     private static final int NOT_WELCOME = 4;
