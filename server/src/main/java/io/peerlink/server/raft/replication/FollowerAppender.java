@@ -2,22 +2,29 @@ package io.peerlink.server.raft.replication;
 
 import io.peerlink.server.raft.transport.RaftMembers;
 import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import org.apache.ratis.grpc.metrics.GrpcServerMetrics;
 import org.apache.ratis.grpc.server.GrpcLogAppender;
+import org.apache.ratis.grpc.server.GrpcServicesImpl;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.server.leader.LeaderState;
+import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLogIOException;
 import org.apache.ratis.statemachine.SnapshotInfo;
 import org.apache.ratis.util.AwaitForSignal;
@@ -37,6 +44,8 @@ import org.slf4j.LoggerFactory;
  *
  * <p><b>Checkpoints</b> go through {@link CheckpointSender}, and only to a follower that answers heartbeats. The leader
  * retains the log after the checkpoint until the follower has caught up ({@link FollowerPositions}).
+ *
+ * <p><b>A narrow link</b> gets only as many bytes as it can carry ({@link AppendWindow}).
  *
  * <p><b>An idle appender waits</b> on a {@link StickySignal} and does not spin when its follower is down.
  *
@@ -70,6 +79,9 @@ public final class FollowerAppender extends GrpcLogAppender implements Leadershi
     /** The leader stops retaining the log for a follower that has been silent for this many election timeouts. */
     private static final int SILENT_TIMEOUTS = 3;
 
+    /** The appender replaces its connections after this many stalls without an answered append. */
+    private static final int STALLS_MAX = 3;
+
     private static final long NONE = -1;
 
     private final ThriftyQuorum quorum;
@@ -82,6 +94,11 @@ public final class FollowerAppender extends GrpcLogAppender implements Leadershi
     private final boolean listener;
     private final DeferredAppendPolicy deferral = new DeferredAppendPolicy();
     private final StickySignal signal = new StickySignal();
+    private final AppendWindow window;
+    private final AtomicInteger stalls = new AtomicInteger();
+
+    /** The appender thread, once it runs. */
+    private volatile @Nullable Thread thread;
     /** True while the appender defers entries. The appender thread sets it before its last check of the log. */
     private volatile boolean deferring;
     /** The id of the first request whose reply a leadership proof is waiting for. */
@@ -118,6 +135,7 @@ public final class FollowerAppender extends GrpcLogAppender implements Leadershi
     FollowerAppender(
             RaftServer.Division server, LeaderState state, FollowerInfo follower, ThriftyQuorum quorum, Shared shared) {
         super(server, state, follower);
+        this.window = new AppendWindow(Duration.ofMillis(server.properties().minRpcTimeoutMs() / 2));
         this.quorum = quorum;
         this.proof = shared.proof();
         this.positions = shared.positions();
@@ -134,6 +152,7 @@ public final class FollowerAppender extends GrpcLogAppender implements Leadershi
 
     @Override
     public void run() throws IOException {
+        thread = Thread.currentThread();
         positions.add(getFollowerId().toString(), position);
         try {
             super.run();
@@ -234,6 +253,13 @@ public final class FollowerAppender extends GrpcLogAppender implements Leadershi
 
     /** Handles a reply on the network thread, after Ratis has processed it and before Ratis wakes the appender. */
     void onReply(AppendEntriesReplyProto reply) {
+        if (reply.getResult() == AppendResult.INCONSISTENCY) {
+            window.rejected();
+        }
+        if (!reply.getIsHearbeat()) {
+            window.answered(reply.getServerReply().getCallId(), System.nanoTime());
+            stalls.set(0);
+        }
         if (reply.getResult() == AppendResult.INCONSISTENCY && reply.getIsHearbeat()) {
             detectLostEntries(reply);
         }
@@ -291,7 +317,25 @@ public final class FollowerAppender extends GrpcLogAppender implements Leadershi
     @Override
     public boolean hasAppendEntries() {
         return !needsCheckpoint
-                && (super.hasAppendEntries() || isReplyLost() || firstLost.get() != NONE || isCommitDue());
+                && ((super.hasAppendEntries() && window.isOpen(System.nanoTime()))
+                        || isReplyLost()
+                        || firstLost.get() != NONE
+                        || isCommitDue());
+    }
+
+    /** Ratis forgets a request after 3 s. Its next heartbeat would then overtake the request, and the rejection would repeat it. */
+    @Override
+    public boolean hasPendingDataRequests() {
+        return super.hasPendingDataRequests() || !window.isEmpty();
+    }
+
+    /** Ratis calls this on a network thread only when a stream has ended. It has no other hook for that event. */
+    @Override
+    public GrpcServicesImpl getServerRpc() {
+        if (thread != null && !Thread.currentThread().equals(thread)) {
+            window.reset();
+        }
+        return super.getServerRpc();
     }
 
     /** A heartbeat has its own stream. It must not overtake entries in flight, because the follower would reject it. */
@@ -321,12 +365,38 @@ public final class FollowerAppender extends GrpcLogAppender implements Leadershi
     public @Nullable AppendEntriesRequestProto newAppendEntriesRequest(long callId, boolean heartbeat)
             throws RaftLogIOException {
         sendingCallId = callId;
+        if (window.isStalled(System.nanoTime())) {
+            abandonRequests();
+        }
+        AppendEntriesRequestProto request = nextRequest(callId, heartbeat);
+        if (request != null && request.getEntriesCount() > 0) {
+            window.sent(callId, request.getSerializedSize(), System.nanoTime());
+        }
+        return request;
+    }
+
+    /** Lets Ratis send the entries again. Heartbeats have their own connection, so they succeed even if that of the entries is dead. */
+    private void abandonRequests() {
+        window.reset();
+        if (stalls.incrementAndGet() >= STALLS_MAX
+                && silenceMs() < getServer().properties().maxRpcTimeoutMs()) {
+            stalls.set(0);
+            LOGGER.warn("{} answers heartbeats but no appends; reconnecting", getFollowerId());
+            // Closing the old connections blocks for seconds.
+            CompletableFuture.runAsync(() -> getServer()
+                    .getRaftServer()
+                    .getServerRpc()
+                    .handleException(getFollowerId(), new IOException("appends are not answered"), true));
+        }
+    }
+
+    private @Nullable AppendEntriesRequestProto nextRequest(long callId, boolean heartbeat) throws RaftLogIOException {
         if (firstLost.get() != NONE) {
             // Ratis holds the lock that guards the next index here. The next round sends entries or a checkpoint.
             getFollower().setNextIndex(firstLost.getAndSet(NONE));
             return null;
         }
-        if (needsCheckpoint) {
+        if (needsCheckpoint || (!heartbeat && !window.isOpen(System.nanoTime()))) {
             return getHeartbeatWaitTimeMs() <= 0 ? super.newAppendEntriesRequest(callId, true) : null;
         }
         if (!heartbeat && isReplyLost()) {
@@ -338,7 +408,7 @@ public final class FollowerAppender extends GrpcLogAppender implements Leadershi
         // A follower commits only what it has flushed.
         long flushedCommit =
                 Math.min(getRaftLog().getLastCommittedIndex(), getFollower().getMatchIndex());
-        AppendEntriesRequestProto request = super.newAppendEntriesRequest(callId, heartbeat);
+        AppendEntriesRequestProto request = shorten(super.newAppendEntriesRequest(callId, heartbeat));
         if (request == null && isCommitDue()) {
             request = super.newAppendEntriesRequest(callId, true);
         }
@@ -349,6 +419,24 @@ public final class FollowerAppender extends GrpcLogAppender implements Leadershi
             sentCommit = flushedCommit;
         }
         return request;
+    }
+
+    /** Drops the entries that exceed the window's limit for one request. */
+    private @Nullable AppendEntriesRequestProto shorten(@Nullable AppendEntriesRequestProto request) {
+        long bytesLeft = window.requestBytesMax();
+        if (request == null || request.getEntriesCount() <= 1 || request.getSerializedSize() <= bytesLeft) {
+            return request;
+        }
+        List<LogEntryProto> entries = new ArrayList<>();
+        for (LogEntryProto entry : request.getEntriesList()) {
+            bytesLeft -= entry.getSerializedSize();
+            if (bytesLeft < 0 && !entries.isEmpty()) {
+                break;
+            }
+            entries.add(entry);
+        }
+        TermIndex previous = request.hasPreviousLog() ? TermIndex.valueOf(request.getPreviousLog()) : null;
+        return getLeaderState().newAppendEntriesRequestProto(getFollower(), entries, previous, sendingCallId);
     }
 
     private AppendEntriesRequestProto repeatUnanswered(long callId) throws RaftLogIOException {

@@ -201,6 +201,38 @@ public final class Network implements AutoCloseable {
         Command.run("tc", "-n", namespaceOf(host), "qdisc", "del", "dev", INTERFACE, "root");
     }
 
+    /** Limits the rate towards a host in kbit/s, with a queue of 100 ms. */
+    public void narrow(String host, int kilobits) {
+        Command.run(
+                "tc",
+                "qdisc",
+                "add",
+                "dev",
+                outerEnd(host),
+                "root",
+                "tbf",
+                "rate",
+                kilobits + "kbit",
+                "burst",
+                "16kb",
+                "latency",
+                "100ms");
+    }
+
+    /** Returns the number of packets that {@link #narrow} has delayed. */
+    public long delayedTowards(String host) {
+        Matcher counter = OVERLIMITS.matcher(Command.run("tc", "-s", "qdisc", "show", "dev", outerEnd(host), "root"));
+        return counter.find() ? Long.parseLong(counter.group(1)) : 0;
+    }
+
+    public void widen(String host) {
+        Command.run("tc", "qdisc", "del", "dev", outerEnd(host), "root");
+    }
+
+    private static String outerEnd(String host) {
+        return Leftovers.name("v" + host.substring(host.lastIndexOf('.') + 1));
+    }
+
     /** Removes the filters. The drop counts are kept. */
     public void open(String host) {
         for (String direction : List.of("ingress", "egress")) {

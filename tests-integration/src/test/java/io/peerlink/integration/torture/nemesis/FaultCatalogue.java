@@ -48,7 +48,8 @@ public final class FaultCatalogue {
             new KillRouters(Victims.ANY),
             new PauseRouter(Victims.ANY),
             new DamagedCheckpoint(),
-            new PartitionDuringAdd());
+            new PartitionDuringAdd(),
+            new NarrowLink());
 
     /** The faults that can begin and end while the cluster is unavailable. */
     static final Set<String> OVERLAPPING = Set.of("kill-any", "pause-any");
