@@ -72,7 +72,7 @@ public final class CheckpointWriter {
                 CheckpointFiles.sync(file);
                 described = CheckpointFiles.describe(file);
                 if (CheckpointFiles.isTable(file)) {
-                    TableChecksums.verify(file);
+                    TableChecksums.verify(file, store.blobTableId());
                 }
             }
             manifest.addFiles(described);

@@ -20,6 +20,8 @@ import org.rocksdb.Status;
 final class TableChecksums {
     private static final int BLOB_HEADER_BYTES = 30;
     private static final int BLOB_FOOTER_BYTES = 32;
+    private static final int BLOB_MAGIC = 2_395_959;
+    private static final int BLOB_VERSION = 1;
     /** A record starts with the sizes of its key and its value, an expiry time, the checksum of those fields, and that of its data. */
     private static final int RECORD_FIELD_BYTES = 3 * Long.BYTES;
 
@@ -28,11 +30,14 @@ final class TableChecksums {
 
     private TableChecksums() {}
 
-    /** @throws DamagedFileException if a checksum is wrong */
-    static void verify(Path table) {
+    /**
+     * @param blobTableId RocksDB's id of the one table that has blob files
+     * @throws DamagedFileException if a checksum is wrong
+     */
+    static void verify(Path table, int blobTableId) {
         try {
             if (table.toString().endsWith(".blob")) {
-                verifyBlobs(table);
+                verifyBlobs(table, blobTableId);
             } else {
                 verifyBlocks(table);
             }
@@ -55,17 +60,17 @@ final class TableChecksums {
     }
 
     /** RocksDB's Java API has no reader for blob files. */
-    private static void verifyBlobs(Path file) throws IOException {
+    private static void verifyBlobs(Path file, int tableId) throws IOException {
         byte[] buffer = new byte[BUFFER_BYTES];
         long end = Files.size(file) - BLOB_FOOTER_BYTES;
         try (InputStream in = new BufferedInputStream(Files.newInputStream(file), BUFFER_BYTES)) {
-            long offset = in.skip(BLOB_HEADER_BYTES);
+            verifyBlobHeader(file, in.readNBytes(BLOB_HEADER_BYTES), tableId);
+            long offset = BLOB_HEADER_BYTES;
             while (offset + RECORD_HEADER_BYTES <= end) {
                 int fieldsCrc = maskedCrc(in, RECORD_FIELD_BYTES, buffer);
-                ByteBuffer fields = ByteBuffer.wrap(buffer).order(ByteOrder.LITTLE_ENDIAN);
+                ByteBuffer fields = littleEndian(buffer);
                 long dataBytes = fields.getLong() + fields.getLong();
-                ByteBuffer crcs =
-                        ByteBuffer.wrap(in.readNBytes(2 * Integer.BYTES)).order(ByteOrder.LITTLE_ENDIAN);
+                ByteBuffer crcs = littleEndian(in.readNBytes(2 * Integer.BYTES));
                 if (crcs.getInt() != fieldsCrc || crcs.getInt() != maskedCrc(in, dataBytes, buffer)) {
                     throw new DamagedFileException(file, "wrong checksum in the record at byte " + offset);
                 }
@@ -74,7 +79,31 @@ final class TableChecksums {
             if (offset != end) {
                 throw new DamagedFileException(file, "its records do not end at the footer");
             }
+            int footerCrc = maskedCrc(in, BLOB_FOOTER_BYTES - Integer.BYTES, buffer);
+            if (littleEndian(buffer).getInt() != BLOB_MAGIC
+                    || littleEndian(in.readNBytes(Integer.BYTES)).getInt() != footerCrc) {
+                throw new DamagedFileException(file, "wrong checksum in the footer");
+            }
         }
+    }
+
+    /** The header has no checksum. After the table's id come flags, a compression and two expiry times, none of which PeerLink uses. */
+    private static void verifyBlobHeader(Path file, byte[] bytes, int tableId) {
+        ByteBuffer header = littleEndian(bytes);
+        boolean valid = bytes.length == BLOB_HEADER_BYTES
+                && header.getInt() == BLOB_MAGIC
+                && header.getInt() == BLOB_VERSION
+                && header.getInt() == tableId
+                && header.getShort() == 0
+                && header.getLong() == 0
+                && header.getLong() == 0;
+        if (!valid) {
+            throw new DamagedFileException(file, "its header is invalid");
+        }
+    }
+
+    private static ByteBuffer littleEndian(byte[] bytes) {
+        return ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN);
     }
 
     /** Reads the bytes through the buffer, and returns their CRC-32C in the masked form that RocksDB stores. */

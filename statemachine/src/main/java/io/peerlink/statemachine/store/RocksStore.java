@@ -125,6 +125,11 @@ public final class RocksStore implements AutoCloseable {
         return new RocksStore(directory);
     }
 
+    /** Returns RocksDB's id of the one table that has blob files. */
+    public int blobTableId() {
+        return handle(ColumnFamily.MESSAGES).getID();
+    }
+
     /** Begins the transaction of one entry. */
     public Transaction begin() {
         return new Transaction(this, cache, lastKeys, positions, readOptions, writeBehind, new Changes());

@@ -16,6 +16,7 @@ import io.peerlink.statemachine.StateDigest;
 import io.peerlink.statemachine.engine.StateMachine;
 import io.peerlink.statemachine.store.RocksStore;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -33,11 +34,18 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.rocksdb.ColumnFamilyDescriptor;
+import org.rocksdb.ColumnFamilyHandle;
+import org.rocksdb.ColumnFamilyOptions;
 import org.rocksdb.FlushOptions;
 import org.rocksdb.Options;
 import org.rocksdb.RocksDB;
+import org.rocksdb.RocksDBException;
 
 final class CheckpointTest {
+    /** The stored name of the table of messages, which has the blob files. */
+    private static final byte[] MESSAGES_FAMILY = "11".getBytes(StandardCharsets.US_ASCII);
+
     @TempDir
     Path directory;
 
@@ -79,16 +87,7 @@ final class CheckpointTest {
     void refusesATableFileThatWasDamagedBeforeItsFirstCheckpoint(String kind) throws Exception {
         Path live = Files.createDirectory(directory.resolve("large"));
         Path staging = directory.resolve("next");
-        try (Options options = new Options()
-                        .setCreateIfMissing(true)
-                        .setEnableBlobFiles(true)
-                        .setMinBlobSize(1);
-                RocksDB db = RocksDB.open(options, live.toString());
-                FlushOptions flush = new FlushOptions()) {
-            db.put(new byte[] {1}, new byte[100_000]);
-            db.put(new byte[] {2}, new byte[10]);
-            db.flush(flush);
-        }
+        writeBlobs(live);
         try (RocksStore store = RocksStore.open(live)) {
             CheckpointWriter writer = new CheckpointWriter(store, files -> new CheckpointWriter.Content(position(), 1));
             writer.prepare(parent, staging).verify();
@@ -102,6 +101,42 @@ final class CheckpointTest {
 
             assertThatThrownBy(() -> writer.prepare(parent, staging))
                     .hasMessageContaining(table.getFileName() + " is damaged");
+        }
+    }
+
+    @Test
+    void refusesABlobFileWithAnyFlippedBitInItsHeaderOrFooter() throws Exception {
+        Path live = Files.createDirectory(directory.resolve("large"));
+        int table = writeBlobs(live);
+        Path file = CheckpointFiles.list(live).stream()
+                .filter(found -> found.toString().endsWith(".blob"))
+                .findFirst()
+                .orElseThrow();
+        byte[] bytes = Files.readAllBytes(file);
+        TableChecksums.verify(file, table);
+
+        for (int bit = -32 * 8; bit < 30 * 8; bit++) {
+            byte[] damaged = bytes.clone();
+            damaged[Math.floorMod(bit >> 3, bytes.length)] ^= (byte) (1 << (bit & 7));
+            Files.write(file, damaged);
+            assertThatThrownBy(() -> TableChecksums.verify(file, table), "bit %d", bit)
+                    .isInstanceOf(DamagedFileException.class);
+        }
+    }
+
+    /** Creates a database with a blob file, and returns the id of its table. */
+    private static int writeBlobs(Path live) throws RocksDBException {
+        try (Options options = new Options().setCreateIfMissing(true);
+                ColumnFamilyOptions blobs =
+                        new ColumnFamilyOptions().setEnableBlobFiles(true).setMinBlobSize(1);
+                RocksDB db = RocksDB.open(options, live.toString());
+                ColumnFamilyHandle messages =
+                        db.createColumnFamily(new ColumnFamilyDescriptor(MESSAGES_FAMILY, blobs));
+                FlushOptions flush = new FlushOptions()) {
+            db.put(messages, new byte[] {1}, new byte[100_000]);
+            db.put(messages, new byte[] {2}, new byte[10]);
+            db.flush(flush, messages);
+            return messages.getID();
         }
     }
 

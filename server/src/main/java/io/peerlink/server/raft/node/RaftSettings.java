@@ -12,6 +12,7 @@ import io.peerlink.server.raft.replication.FollowerAppender;
 import io.peerlink.server.raft.replication.FollowerPositions;
 import io.peerlink.server.raft.replication.LeadershipProof;
 import io.peerlink.server.raft.replication.RouterRpc;
+import io.peerlink.server.raft.snapshot.IncomingCheckpoint;
 import io.peerlink.server.raft.transport.ReplyInterceptor;
 import io.peerlink.server.raft.transport.RouterAddresses;
 import io.peerlink.server.raft.transport.ServerProtocolFilter;
@@ -84,6 +85,7 @@ public final class RaftSettings {
                 (builder, types) -> tunnels.addTo(builder)
                         .intercept(new ReplyInterceptor(leaderContact::onReply))
                         .intercept(new ReplyInterceptor(syncedOnly::onReply))
+                        .intercept(new IncomingCheckpoint())
                         .intercept(catchUp)
                         .intercept(new TargetIdInterceptor(raftId, isTrusted))
                         .intercept(new ServerProtocolFilter()));

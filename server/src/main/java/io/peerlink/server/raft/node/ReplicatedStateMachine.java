@@ -14,6 +14,7 @@ import io.peerlink.server.raft.node.InFlightBatches.InFlight;
 import io.peerlink.server.raft.replication.ExpeditedRouters;
 import io.peerlink.server.raft.replication.PendingTruncations;
 import io.peerlink.server.raft.snapshot.CheckpointVerifier;
+import io.peerlink.server.raft.snapshot.IncomingCheckpoint;
 import io.peerlink.server.raft.snapshot.PreparedCheckpoint;
 import io.peerlink.server.raft.snapshot.SnapshotStorage;
 import io.peerlink.server.raft.storage.LogEntries;
@@ -290,10 +291,11 @@ public final class ReplicatedStateMachine extends BaseStateMachine implements Ch
 
     /**
      * Ratis calls this on a gRPC thread, holding its locks, after it has received a snapshot. It may call it again if the installation
-     * failed.
+     * failed. An exception fails the transfer, and leaves this router's checkpoints as they are.
      */
     @Override
     public void pause() {
+        IncomingCheckpoint.verify(snapshots.temporary());
         getLifeCycle().transitionIfValid(LifeCycle.State.PAUSING);
         getLifeCycle().transitionIfNotEqual(LifeCycle.State.PAUSED);
     }

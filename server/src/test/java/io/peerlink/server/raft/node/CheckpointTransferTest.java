@@ -15,6 +15,7 @@ import io.peerlink.server.raft.RaftObserver;
 import io.peerlink.server.raft.RouterStatus.Member;
 import io.peerlink.server.raft.Stubs;
 import io.peerlink.statemachine.Formats;
+import io.peerlink.statemachine.LogPosition;
 import io.peerlink.statemachine.snapshot.Checkpoint;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -28,6 +29,17 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
+import org.apache.ratis.proto.grpc.RaftServerProtocolServiceGrpc;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.leader.SenderRequests;
+import org.apache.ratis.server.storage.FileInfo;
+import org.apache.ratis.statemachine.SnapshotInfo;
+import org.apache.ratis.statemachine.impl.FileListSnapshotInfo;
+import org.apache.ratis.thirdparty.io.grpc.ManagedChannel;
+import org.apache.ratis.thirdparty.io.grpc.netty.NettyChannelBuilder;
+import org.apache.ratis.thirdparty.io.grpc.stub.StreamObserver;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -84,6 +96,57 @@ final class CheckpointTransferTest {
         assertThat(halts).isNotEmpty().allMatch(halt -> halt.startsWith("n1 DAMAGED " + table));
         assertThat(directory.resolve("n1/verify-at-start")).exists();
         assertThat(receiver.newestCheckpoint()).isEmpty();
+    }
+
+    /** The sender is Ratis' own, as on a leader of version 0.4.0. It does not verify what it reads. */
+    @Test
+    void theReceiverRefusesADamagedCheckpoint() throws IOException {
+        Checkpoint checkpoint = found(1).newestCheckpoint().orElseThrow();
+        Path table = checkpoint.directory().resolve(checkpoint.tables().get(0).name());
+        RaftNode receiver = start(3, 3, true);
+
+        Damage.OVERWRITTEN.inflict(table);
+        assertThat(sendUnverified(checkpoint, receiver)).failsWithin(PATIENCE);
+        assertThat(receiver.newestCheckpoint()).isEmpty();
+
+        // The second flip of the same bit repairs the file.
+        Damage.OVERWRITTEN.inflict(table);
+        assertThat(sendUnverified(checkpoint, receiver)).succeedsWithin(PATIENCE);
+        assertThat(receiver.newestCheckpoint()).isPresent();
+        assertThat(halts).isEmpty();
+    }
+
+    private CompletableFuture<Void> sendUnverified(Checkpoint checkpoint, RaftNode receiver) throws IOException {
+        CompletableFuture<Void> ended = new CompletableFuture<>();
+        ManagedChannel channel = NettyChannelBuilder.forAddress("127.0.0.1", ports.get(2))
+                .usePlaintext()
+                .build();
+        StreamObserver<InstallSnapshotRequestProto> stream = RaftServerProtocolServiceGrpc.newStub(channel)
+                .installSnapshot(new StreamObserver<>() {
+                    @Override
+                    public void onNext(InstallSnapshotReplyProto reply) {}
+
+                    @Override
+                    public void onError(Throwable failure) {
+                        ended.completeExceptionally(failure);
+                    }
+
+                    @Override
+                    public void onCompleted() {
+                        ended.complete(null);
+                    }
+                });
+        LogPosition position = checkpoint.position();
+        SnapshotInfo files = new FileListSnapshotInfo(
+                checkpoint.files().stream()
+                        .map(file -> new FileInfo(file, null))
+                        .toList(),
+                position.term(),
+                position.index());
+        RaftServer.Division leader = nodes.get(0).division();
+        SenderRequests.of(leader, receiver.division().getId(), files).forEach(stream::onNext);
+        stream.onCompleted();
+        return ended.whenComplete((done, failure) -> channel.shutdownNow());
     }
 
     @Test
