@@ -158,19 +158,27 @@ groups:
           summary: "{{ $labels.instance }}: its clock is {{ $value | humanizeDuration }} off the majority's"
           description: Beyond 5 s, a leader uses the majority's time for timestamps. If most clocks are wrong, messages expire at wrong times.
 
+      - alert: PeerLinkDescriptorsShort
+        expr: process_files_open_files > 0.8 * process_files_max_files or increase(peerlink_connections_refused_total{reason="descriptors"}[5m]) > 0
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} is short of file descriptors"
+          description: The router closes idle connections, and then refuses new ones. Raise ulimit -n, or find the client that leaks connections.
+
       - alert: PeerLinkCertificateEnds
         expr: peerlink_certificate_expiry_seconds < 14 * 86400
         for: 10m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.instance }}: the certificate of the {{ $labels.port }} port expires in {{ $value | humanizeDuration }}"
-          description: Renew it (peerlink tls issue --replace); the router reloads it without a restart. After it expires, new connections fail and the router cannot start.
+          summary: "{{ $labels.instance }}: a certificate of the {{ $labels.port }} port expires in {{ $value | humanizeDuration }}"
+          description: The log names the certificate, which can be an intermediate or the CA. Renew it (peerlink tls issue --replace); the router reloads it without a restart. After it expires, new connections fail and the router cannot start.
 
       - alert: PeerLinkCertificateEndsNow
         expr: peerlink_certificate_expiry_seconds < 2 * 86400
         labels: {severity: critical}
         annotations:
-          summary: "{{ $labels.instance }}: the certificate of the {{ $labels.port }} port expires in {{ $value | humanizeDuration }}"
+          summary: "{{ $labels.instance }}: a certificate of the {{ $labels.port }} port expires in {{ $value | humanizeDuration }}"
           description: Renew it (peerlink tls issue --replace). A router with an expired certificate cannot start, so do not restart it first.
 
       # The file is looked at each second: an editor that is just writing it is no reason.

@@ -83,7 +83,8 @@ public final class RouterLogging extends ContextAwareBase implements Configurato
             if (level == null) {
                 own.warn("{}: invalid level for logger {}: {}", file, name, levels.getProperty(name));
             } else {
-                wanted.put(name, level);
+                // Files from version 0.5.0 name the client port's loggers with this prefix.
+                wanted.put(name.replace("io.grpc.netty.shaded.", ""), level);
             }
         }
         // Apply the levels last, because they could suppress the warnings above.

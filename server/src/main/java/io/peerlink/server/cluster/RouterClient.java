@@ -2,9 +2,9 @@ package io.peerlink.server.cluster;
 
 import com.google.protobuf.ByteString;
 import io.grpc.ManagedChannel;
-import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
-import io.grpc.netty.shaded.io.netty.handler.ssl.SslContext;
+import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.stub.StreamObserver;
+import io.netty.handler.ssl.SslContext;
 import io.peerlink.protocol.v1.ClusterGrpc;
 import io.peerlink.protocol.v1.GetStateHashRequest;
 import io.peerlink.protocol.v1.GetStateHashResponse;

@@ -5,11 +5,14 @@ import io.peerlink.server.config.ExposureWarning;
 import io.peerlink.server.config.OperatorList;
 import io.peerlink.server.config.ServerConfig;
 import io.peerlink.server.config.ServerConfig.HostPort;
+import io.peerlink.server.disk.Descriptors;
 import io.peerlink.server.doctor.Finding.Level;
+import io.peerlink.server.edge.limits.DescriptorBudget;
 import io.peerlink.server.identity.DataDirectory;
 import io.peerlink.server.identity.StartRefusedException;
 import io.peerlink.server.raft.DamagedDataException;
 import io.peerlink.server.raft.storage.StoredData;
+import io.peerlink.server.tls.Expiry;
 import io.peerlink.server.tls.RouterTls;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -20,6 +23,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -46,6 +50,7 @@ public final class Doctor {
     public static List<Finding> examine(ServerConfig config) {
         Doctor doctor = new Doctor(config);
         doctor.java();
+        doctor.descriptors();
         doctor.cluster();
         boolean running = doctor.isRunning();
         doctor.ports(running);
@@ -80,6 +85,16 @@ public final class Doctor {
                     "raft.waiting-bytes allows " + waiting / 1_000_000
                             + " MB of queued commands, over a quarter of the heap",
                     "lower raft.waiting-bytes, or increase the heap (PEERLINK_MEMORY)");
+        }
+    }
+
+    private void descriptors() {
+        int needed = DescriptorBudget.needed(config);
+        String detail = "the limit is " + Descriptors.limit() + ", and the configured connections can need " + needed;
+        if (Descriptors.limit() < needed) {
+            add(Level.WARN, "descriptors", detail, Descriptors.HINT + ", or the router serves fewer connections");
+        } else {
+            findings.add(Finding.ok("descriptors", detail));
         }
     }
 
@@ -148,13 +163,21 @@ public final class Doctor {
 
     private void certificates() {
         try {
-            findings.add(Finding.ok(
-                    "tls",
-                    RouterTls.of(config)
-                            .map(tls -> "certificates and keys match; the earliest expiry is " + tls.validUntil())
-                            .orElse(config.listensBeyondLoopback() ? "none: insecure = true" : "none: loopback only")));
+            String plain = config.listensBeyondLoopback() ? "none: insecure = true" : "none: loopback only";
+            RouterTls.of(config)
+                    .map(RouterTls::expiry)
+                    .ifPresentOrElse(this::expiry, () -> findings.add(Finding.ok("tls", plain)));
         } catch (IOException e) {
             add(Level.FAIL, "tls", String.valueOf(e.getMessage()), "create new certificates with peerlink tls issue");
+        }
+    }
+
+    private void expiry(Expiry expiry) {
+        Instant now = Instant.now();
+        if (expiry.isNear(now)) {
+            add(now.isAfter(expiry.time()) ? Level.FAIL : Level.WARN, "tls", expiry.describe(), "renew it");
+        } else {
+            findings.add(Finding.ok("tls", "certificates and keys match; the earliest expiry is " + expiry.time()));
         }
     }
 

@@ -13,6 +13,8 @@ public enum ConnectionCloseReason {
     UNATTACHED,
     /** The router exceeded its per-minute limit of connections without a session, and this address opened some of them. */
     UNATTACHED_TOO_FAST,
+    /** The router was short of file descriptors. This connection was idle, or arrived while none was. */
+    DESCRIPTORS,
     /** The address exceeded its rate of new connections. */
     TOO_FAST,
     /** The client exceeded the rate of frames without payload. */

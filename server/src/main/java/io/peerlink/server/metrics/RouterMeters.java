@@ -167,7 +167,8 @@ public final class RouterMeters implements AutoCloseable {
                         credentials,
                         shown -> Duration.between(Instant.now(), shown.validUntil())
                                 .toSeconds())
-                .description("Time until the certificate on this port expires; negative after expiry")
+                .description(
+                        "Time until the certificate on this port or one of its issuers expires; negative after expiry")
                 .baseUnit("seconds")
                 .tag("port", port)
                 .strongReference(true)

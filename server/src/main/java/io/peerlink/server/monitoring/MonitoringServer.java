@@ -31,6 +31,9 @@ public final class MonitoringServer implements AutoCloseable {
     private static final Logger LOGGER = LoggerFactory.getLogger(MonitoringServer.class);
     private static final int WAITING_MAX = 32;
     private static final int CONNECTIONS_MAX = 64;
+
+    /** Java's default is 50. The kernel lowers this value to {@code net.core.somaxconn}. */
+    private static final int BACKLOG = 4_096;
     /** Short, because an incomplete request occupies a thread and a connection. */
     private static final int REQUEST_SECONDS_MAX = 3;
 
@@ -80,7 +83,7 @@ public final class MonitoringServer implements AutoCloseable {
                 unavailable);
         this.pages = starting;
         try {
-            this.server = HttpServer.create(address, 0);
+            this.server = HttpServer.create(address, BACKLOG);
         } catch (IOException e) {
             throw new IOException("http: cannot listen on " + address + ": " + e.getMessage(), e);
         }

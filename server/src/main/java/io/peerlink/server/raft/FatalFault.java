@@ -1,5 +1,6 @@
 package io.peerlink.server.raft;
 
+import io.peerlink.server.disk.Descriptors;
 import io.peerlink.server.identity.StartRefusedException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -40,7 +41,10 @@ public enum FatalFault {
             // Removal from the cluster is not a failure, so it needs no stack trace.
             LOGGER.error("router halts", cause);
         }
-        LOGGER.error("router halts with exit status {} ({}): {}", exitStatus, name(), reason);
+        boolean ofFiles = this == CANNOT_APPLY || this == LOG_NOT_WRITTEN;
+        String advice =
+                ofFiles && Descriptors.explain(cause) ? "; no file descriptor is free: " + Descriptors.HINT : "";
+        LOGGER.error("router halts with exit status {} ({}): {}{}", exitStatus, name(), reason, advice);
         Runtime.getRuntime().halt(exitStatus);
     }
 }

@@ -20,10 +20,15 @@ import java.security.cert.X509Certificate;
 import java.security.spec.InvalidKeySpecException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import javax.net.ssl.X509ExtendedKeyManager;
 import javax.net.ssl.X509ExtendedTrustManager;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -34,7 +39,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class Credentials {
     private static final Logger LOGGER = LoggerFactory.getLogger(Credentials.class);
-    private static final Duration EXPIRY_WARNING_PERIOD = Duration.ofDays(30);
     private static final Duration WARNING_INTERVAL = Duration.ofDays(1);
     private static final byte[] PROBE = "peerlink".getBytes(StandardCharsets.US_ASCII);
 
@@ -44,7 +48,7 @@ public final class Credentials {
     private final AdvancedTlsX509TrustManager trust;
     private List<String> loaded;
     private Instant warned = Instant.EPOCH;
-    private volatile Instant validUntil = Instant.MIN;
+    private volatile @Nullable Expiry expiry;
     /** The last logged load error, to avoid repeating it on every reload. */
     private String lastError = "";
 
@@ -77,16 +81,14 @@ public final class Credentials {
                 + fault.getMessage();
     }
 
-    /** Reloads the files if they have changed and are valid. Warns once a day if the certificate expires soon. */
+    /** Reloads the files if they have changed and are valid. Warns once a day if the certificate or an issuer expires soon. */
     void reload() {
         Instant now = Instant.now();
-        if (now.isAfter(validUntil.minus(EXPIRY_WARNING_PERIOD)) && now.isAfter(warned.plus(WARNING_INTERVAL))) {
+        if (expiry().isNear(now) && now.isAfter(warned.plus(WARNING_INTERVAL))) {
             warned = now;
             LOGGER.warn(
-                    "the certificate in {} expires at {}: renew it (peerlink tls issue --replace); the router reloads"
-                            + " it without a restart",
-                    files.certificate(),
-                    validUntil);
+                    "{}: renew it (peerlink tls issue --replace); the router reloads it without a restart",
+                    expiry().describe());
         }
         reloadFiles();
     }
@@ -131,7 +133,7 @@ public final class Credentials {
         chain[0].checkValidity();
         requirePair(key, chain[0]);
         Optional<String> missing = HostnameMatcher.missing(chain[0], host);
-        if (missing.isPresent() && !validUntil.equals(Instant.MIN)) {
+        if (missing.isPresent() && expiry != null) {
             throw new CertificateException("the certificate " + missing.get());
         }
         // At startup there is no previous certificate to keep, and clients that use another host name may still accept
@@ -139,8 +141,11 @@ public final class Credentials {
         missing.ifPresent(fault -> LOGGER.error("the certificate in {} {}", files.certificate(), fault));
         identity.updateIdentityCredentials(chain, key);
         trust.updateTrustCredentials(authorities);
-        validUntil = chain[0].getNotAfter().toInstant();
-        LOGGER.info("using the certificate in {}, valid until {}", files.certificate(), validUntil);
+        Map<X509Certificate, Path> known = new HashMap<>();
+        Stream.of(authorities).forEach(certificate -> known.put(certificate, files.authority()));
+        Stream.of(chain).forEach(certificate -> known.put(certificate, files.certificate()));
+        expiry = Expiry.of(chain[0], known);
+        LOGGER.info("using the certificate in {}, valid until {}", files.certificate(), validUntil());
     }
 
     static X509Certificate[] certificates(String pem, Path file) throws CertificateException {
@@ -176,9 +181,13 @@ public final class Credentials {
         }
     }
 
-    /** Returns the expiry of the current certificate. */
+    /** Returns when the current certificate or one of its issuers expires, whichever is first. */
     public Instant validUntil() {
-        return validUntil;
+        return expiry().time();
+    }
+
+    Expiry expiry() {
+        return Objects.requireNonNull(expiry);
     }
 
     /** Returns the key manager that presents the certificate. */

@@ -4,7 +4,6 @@ import io.peerlink.server.config.ServerConfig;
 import io.peerlink.server.config.ServerConfig.RouterAddress;
 import io.peerlink.server.config.ServerConfig.TlsVersion;
 import java.io.IOException;
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
@@ -40,9 +39,9 @@ public final class RouterTls {
         raft.reload();
     }
 
-    /** Returns the earliest expiry of the current certificates. */
-    public Instant validUntil() {
-        return clients.validUntil().isBefore(raft.validUntil()) ? clients.validUntil() : raft.validUntil();
+    /** Returns the earliest expiry on any port. */
+    public Expiry expiry() {
+        return clients.expiry().earlier(raft.expiry());
     }
 
     /** Returns the credentials for the client port and for calls to other routers' client ports. */

@@ -64,7 +64,10 @@ final class BillOfMaterialsIT {
                 .map(component -> component.get("name").getAsString() + "-"
                         + component.get("version").getAsString() + ".jar")
                 .collect(Collectors.toCollection(TreeSet::new));
-        assertThat(jars()).extracting(jar -> jar.getFileName().toString()).containsExactlyInAnyOrderElementsOf(listed);
+        // A native library has one jar for each platform.
+        assertThat(jars())
+                .extracting(jar -> jar.getFileName().toString().replaceFirst("-linux-\\w+", ""))
+                .hasSameElementsAs(listed);
     }
 
     @Test

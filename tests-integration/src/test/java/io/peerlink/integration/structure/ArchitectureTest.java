@@ -109,6 +109,17 @@ final class ArchitectureTest {
                 .callConstructor(Thread.class, Runnable.class));
     }
 
+    /** The SDK's copy gets Netty's security fixes only with a release of gRPC. */
+    @Test
+    void theRouterDoesNotUseTheSdksCopyOfNetty() {
+        check(noClasses()
+                .that()
+                .resideInAPackage("io.peerlink.server..")
+                .should()
+                .dependOnClassesThat()
+                .resideInAPackage("io.grpc.netty.shaded.."));
+    }
+
     @Test
     void appliersAndTablesUseNoUnorderedCollections() {
         check(noClasses()

@@ -1,8 +1,8 @@
 package io.peerlink.server.edge.grpc;
 
 import com.google.protobuf.ByteString;
-import io.grpc.netty.shaded.io.netty.util.internal.ThreadExecutorMap;
 import io.grpc.stub.ServerCallStreamObserver;
+import io.netty.util.internal.ThreadExecutorMap;
 import io.peerlink.protocol.v1.RouterFrame;
 import io.peerlink.server.edge.session.SessionTransport;
 import io.peerlink.server.submit.OutcomeCallback;

@@ -7,6 +7,7 @@ import io.peerlink.server.raft.LinearizableReads;
 public record ClientLimits(
         PeerQuotas sends,
         ConnectionLimiter connections,
+        DescriptorBudget descriptors,
         AttachRateLimiter attaches,
         InboundBufferLimiter buffers,
         TrustedProxies proxies) {
@@ -15,6 +16,7 @@ public record ClientLimits(
         return new ClientLimits(
                 new PeerQuotas(config.limits()),
                 new ConnectionLimiter(config.connections()),
+                DescriptorBudget.of(config),
                 new AttachRateLimiter(config.limits(), state),
                 new InboundBufferLimiter(config.connections().halfRequestBytes()),
                 new TrustedProxies(config.connections().trustedProxies()));

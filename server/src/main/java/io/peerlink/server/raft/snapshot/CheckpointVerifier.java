@@ -1,11 +1,13 @@
 package io.peerlink.server.raft.snapshot;
 
+import io.peerlink.server.disk.Descriptors;
 import io.peerlink.server.raft.DamagedDataException;
 import io.peerlink.server.raft.FatalFault;
 import io.peerlink.server.raft.Halt;
 import io.peerlink.statemachine.snapshot.Checkpoint;
 import io.peerlink.statemachine.snapshot.CheckpointException;
 import io.peerlink.statemachine.snapshot.CheckpointFiles;
+import io.peerlink.statemachine.snapshot.DamagedFileException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -98,7 +100,7 @@ public final class CheckpointVerifier implements AutoCloseable {
     /**
      * Reads the file through the newest checkpoint, which lacks it only if the database no longer needs it.
      *
-     * @return false if that checkpoint was retired or replaced meanwhile
+     * @return false if that checkpoint was retired or replaced meanwhile, or no file descriptor was free
      */
     private static boolean verifyIfInUse(Path checkpoints, Checkpoint.Content file) {
         Checkpoint newest = null;
@@ -109,7 +111,8 @@ public final class CheckpointVerifier implements AutoCloseable {
             }
             return newest != null;
         } catch (CheckpointException e) {
-            if (newest != null && Files.isDirectory(newest.directory())) {
+            boolean postponed = !(e instanceof DamagedFileException) && Descriptors.explain(e);
+            if (!postponed && newest != null && Files.isDirectory(newest.directory())) {
                 throw e;
             }
             return false;

@@ -1,10 +1,12 @@
 package io.peerlink.server.raft.storage;
 
+import io.peerlink.server.disk.Descriptors;
 import io.peerlink.server.raft.FatalFault;
 import io.peerlink.server.raft.Halt;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.file.FileSystemException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.function.LongSupplier;
@@ -48,7 +50,12 @@ public final class DiskProbe implements Runnable {
                 sync();
             }
         } catch (IOException e) {
-            halt.halt(FatalFault.LOG_NOT_WRITTEN, "failed to sync " + file + ": " + e, e);
+            // Only the opening throws this type, so a failed write or sync always halts.
+            if (e instanceof FileSystemException && Descriptors.explain(e)) {
+                LOGGER.warn("cannot probe the disk, because no file descriptor is free; {}", Descriptors.HINT);
+            } else {
+                halt.halt(FatalFault.LOG_NOT_WRITTEN, "failed to sync " + file + ": " + e, e);
+            }
         }
     }
 

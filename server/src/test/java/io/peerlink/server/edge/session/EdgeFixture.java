@@ -16,6 +16,7 @@ import io.peerlink.server.edge.auth.JwtIssuers;
 import io.peerlink.server.edge.limits.AttachRateLimiter;
 import io.peerlink.server.edge.limits.ClientLimits;
 import io.peerlink.server.edge.limits.ConnectionLimiter;
+import io.peerlink.server.edge.limits.DescriptorBudget;
 import io.peerlink.server.edge.limits.FreeSpace;
 import io.peerlink.server.edge.limits.InboundBufferLimiter;
 import io.peerlink.server.edge.limits.PeerQuotas;
@@ -100,6 +101,7 @@ public abstract class EdgeFixture {
             new ClientLimits(
                     new PeerQuotas(config.limits(), clock),
                     new ConnectionLimiter(config.connections()),
+                    DescriptorBudget.of(config),
                     new AttachRateLimiter(config.limits(), registered, clock),
                     new InboundBufferLimiter(0),
                     new TrustedProxies(List.of())),

@@ -2,27 +2,28 @@ package io.peerlink.server.edge.grpc.http2;
 
 import io.github.bucket4j.Bucket;
 import io.github.bucket4j.TimeMeter;
-import io.grpc.netty.shaded.io.netty.channel.Channel;
-import io.grpc.netty.shaded.io.netty.channel.ChannelFuture;
-import io.grpc.netty.shaded.io.netty.channel.ChannelHandlerContext;
-import io.grpc.netty.shaded.io.netty.channel.DefaultChannelPromise;
-import io.grpc.netty.shaded.io.netty.channel.EventLoopGroup;
-import io.grpc.netty.shaded.io.netty.channel.IoHandlerFactory;
-import io.grpc.netty.shaded.io.netty.channel.MultiThreadIoEventLoopGroup;
-import io.grpc.netty.shaded.io.netty.channel.ServerChannel;
-import io.grpc.netty.shaded.io.netty.channel.epoll.Epoll;
-import io.grpc.netty.shaded.io.netty.channel.epoll.EpollIoHandler;
-import io.grpc.netty.shaded.io.netty.channel.epoll.EpollServerSocketChannel;
-import io.grpc.netty.shaded.io.netty.channel.nio.NioIoHandler;
-import io.grpc.netty.shaded.io.netty.channel.socket.nio.NioServerSocketChannel;
-import io.grpc.netty.shaded.io.netty.util.concurrent.DefaultThreadFactory;
-import io.grpc.netty.shaded.io.netty.util.concurrent.GlobalEventExecutor;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.DefaultChannelPromise;
+import io.netty.channel.EventLoopGroup;
+import io.netty.channel.IoHandlerFactory;
+import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.channel.ServerChannel;
+import io.netty.channel.epoll.Epoll;
+import io.netty.channel.epoll.EpollIoHandler;
+import io.netty.channel.epoll.EpollServerSocketChannel;
+import io.netty.channel.nio.NioIoHandler;
+import io.netty.channel.socket.nio.NioServerSocketChannel;
+import io.netty.util.concurrent.DefaultThreadFactory;
+import io.netty.util.concurrent.GlobalEventExecutor;
 import io.peerlink.server.config.ServerConfig.Connections;
 import io.peerlink.server.edge.ConnectionCloseReason;
 import io.peerlink.server.edge.EdgeObserver;
 import io.peerlink.server.edge.limits.AcceptPacer;
 import io.peerlink.server.edge.limits.ClientLimits;
 import io.peerlink.server.edge.limits.ConnectionLimiter;
+import io.peerlink.server.edge.limits.DescriptorBudget;
 import io.peerlink.server.edge.limits.InboundBufferLimiter;
 import io.peerlink.server.edge.limits.KeyedRateLimiter;
 import io.peerlink.server.edge.limits.TrustedProxies;
@@ -85,6 +86,7 @@ public final class ConnectionGate implements AutoCloseable {
 
     private static final class Worker extends MultiThreadIoEventLoopGroup {
         private final ConnectionLimiter limiter;
+        private final DescriptorBudget descriptors;
         private final TrustedProxies headerSenders;
         private final int controlFramesPerSecond;
         private final int callsMax;
@@ -100,6 +102,7 @@ public final class ConnectionGate implements AutoCloseable {
             // them floods.
             super(0, new DefaultThreadFactory("edge", true), loops());
             this.limiter = clients.connections();
+            this.descriptors = clients.descriptors();
             this.headerSenders = limits.proxyProtocol() ? clients.proxies() : new TrustedProxies(List.of());
             this.controlFramesPerSecond = limits.controlFramesPerSecond();
             this.callsMax = Math.max(CALLS_MAX, 2 * limits.calls());
@@ -112,26 +115,40 @@ public final class ConnectionGate implements AutoCloseable {
         @Override
         public ChannelFuture register(Channel channel) {
             SocketAddress remote = channel.remoteAddress();
-            Runnable evict = () -> {
-                observer.connectionClosed(ConnectionCloseReason.UNATTACHED);
-                channel.eventLoop().execute(() -> close(channel));
-            };
+            Runnable evict = () -> evict(channel, ConnectionCloseReason.UNATTACHED);
             Optional<ConnectionCloseReason> refusal = remote == null ? Optional.empty() : limiter.admit(remote, evict);
-            if (refusal.isEmpty()) {
-                if (remote != null) {
-                    channel.closeFuture().addListener(closed -> limiter.closed(remote));
-                }
-                guardFrames(channel, Optional.ofNullable(remote));
-                if (remote != null && headerSenders.isSourceOf(remote)) {
-                    channel.pipeline()
-                            .addFirst(new ProxyHeaderDecoder(
-                                    client -> limiter.readmit(remote, client, evict), observer::connectionClosed));
-                }
-                ChannelFuture registered = super.register(channel);
-                pacerOf(channel.parent()).accepted(channel.eventLoop());
-                return registered;
+            if (refusal.isPresent()) {
+                return refuse(channel, refusal.get());
             }
-            observer.connectionClosed(refusal.get());
+            Runnable release = () -> Optional.ofNullable(remote).ifPresent(limiter::closed);
+            Optional<DescriptorBudget.Connection> descriptor =
+                    descriptors.admit(() -> evict(channel, ConnectionCloseReason.DESCRIPTORS));
+            if (descriptor.isEmpty()) {
+                release.run();
+                return refuse(channel, ConnectionCloseReason.DESCRIPTORS);
+            }
+            channel.closeFuture().addListener(closed -> {
+                release.run();
+                descriptor.get().closed();
+            });
+            guardFrames(channel, Optional.ofNullable(remote)).onIdle(descriptor.get()::setIdle);
+            if (remote != null && headerSenders.isSourceOf(remote)) {
+                channel.pipeline()
+                        .addFirst(new ProxyHeaderDecoder(
+                                client -> limiter.readmit(remote, client, evict), observer::connectionClosed));
+            }
+            ChannelFuture registered = super.register(channel);
+            pacerOf(channel.parent()).accepted(channel.eventLoop());
+            return registered;
+        }
+
+        private void evict(Channel channel, ConnectionCloseReason reason) {
+            observer.connectionClosed(reason);
+            channel.eventLoop().execute(() -> close(channel));
+        }
+
+        private ChannelFuture refuse(Channel channel, ConnectionCloseReason reason) {
+            observer.connectionClosed(reason);
             channel.unsafe().closeForcibly();
             // Report success, because Netty would log each failure.
             return new DefaultChannelPromise(channel, GlobalEventExecutor.INSTANCE).setSuccess();
@@ -144,7 +161,7 @@ public final class ConnectionGate implements AutoCloseable {
             return pacer;
         }
 
-        private void guardFrames(Channel channel, Optional<SocketAddress> remote) {
+        private FrameGuard guardFrames(Channel channel, Optional<SocketAddress> remote) {
             Optional<Bucket> bucket = controlFramesPerSecond == 0
                     ? Optional.empty()
                     : Optional.of(KeyedRateLimiter.bucket(
@@ -179,6 +196,7 @@ public final class ConnectionGate implements AutoCloseable {
                     observer.connectionClosed(ConnectionCloseReason.HANDSHAKE_TIMEOUT);
                 }
             });
+            return guard;
         }
 
         /** Closes from the head of the pipeline, which skips the graceful wait for calls and still notifies every handler. */

@@ -1,18 +1,19 @@
 package io.peerlink.server.edge.grpc.http2;
 
 import io.github.bucket4j.Bucket;
-import io.grpc.netty.shaded.io.netty.buffer.ByteBuf;
-import io.grpc.netty.shaded.io.netty.channel.ChannelDuplexHandler;
-import io.grpc.netty.shaded.io.netty.channel.ChannelHandlerContext;
-import io.grpc.netty.shaded.io.netty.channel.ChannelInboundHandlerAdapter;
-import io.grpc.netty.shaded.io.netty.channel.ChannelPromise;
-import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2Connection;
-import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2ConnectionHandler;
-import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2Stream;
-import io.grpc.netty.shaded.io.netty.handler.ssl.SslHandler;
-import io.grpc.netty.shaded.io.netty.util.ReferenceCountUtil;
+import io.netty.buffer.ByteBuf;
+import io.netty.channel.ChannelDuplexHandler;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.ChannelPromise;
+import io.netty.handler.codec.http2.Http2Connection;
+import io.netty.handler.codec.http2.Http2ConnectionHandler;
+import io.netty.handler.codec.http2.Http2Stream;
+import io.netty.handler.ssl.SslHandler;
+import io.netty.util.ReferenceCountUtil;
 import io.peerlink.server.edge.limits.InboundBufferLimiter;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -65,6 +66,7 @@ final class FrameGuard extends ChannelDuplexHandler {
     /** When the connection began to have calls that count; 0 if it has none. */
     private long multipleCallsSinceNanos;
 
+    private Consumer<Boolean> onIdle = idle -> {};
     private @Nullable ChannelHandlerContext context;
     private @Nullable Http2ConnectionHandler http2;
 
@@ -145,6 +147,11 @@ final class FrameGuard extends ChannelDuplexHandler {
         context.write(message, promise);
     }
 
+    /** Sets the listener that learns, after each read and flush, whether the connection has no call. */
+    void onIdle(Consumer<Boolean> listener) {
+        onIdle = listener;
+    }
+
     /** Returns true once the first HTTP/2 frame has arrived. */
     boolean hasBegun() {
         return begun;
@@ -168,6 +175,7 @@ final class FrameGuard extends ChannelDuplexHandler {
         Http2Connection connection = connection();
         // limits.sessions bounds the sessions. Without one, the first call is free, because every client needs it.
         int calls = connection == null ? 0 : connection.numActiveStreams();
+        onIdle.accept(calls == 0);
         int extraCalls = calls <= 1 ? 0 : Math.max(0, calls - Math.max(1, sessions.getAsInt()));
         if (extraCalls == 0) {
             multipleCallsSinceNanos = 0;

@@ -1,6 +1,6 @@
 package io.peerlink.server.edge.grpc.http2;
 
-import io.grpc.netty.shaded.io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBuf;
 import io.peerlink.server.edge.CallRefusalReason;
 import io.peerlink.server.edge.ConnectionCloseReason;
 import java.nio.charset.StandardCharsets;

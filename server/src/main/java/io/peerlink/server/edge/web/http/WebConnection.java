@@ -13,6 +13,7 @@ import io.peerlink.server.config.ServerConfig;
 import io.peerlink.server.edge.ConnectionCloseReason;
 import io.peerlink.server.edge.api.AdapterContext;
 import io.peerlink.server.edge.auth.Signatures;
+import io.peerlink.server.edge.limits.DescriptorBudget;
 import io.peerlink.server.edge.limits.InboundBufferLimiter;
 import io.vertx.core.Future;
 import io.vertx.core.http.HttpServerRequest;
@@ -41,6 +42,9 @@ public final class WebConnection extends ChannelInboundHandlerAdapter implements
     private static final Duration BODY_TIMEOUT = Duration.ofMinutes(1);
     /** How long the rest of a refused request is discarded. Closing at once could destroy the response in transit. */
     private static final Duration LINGER = Duration.ofSeconds(5);
+    /** How long a closing TLS connection waits for a client that reads nothing. Netty's 3 s would outlast the stop of the web port. */
+    private static final Duration CLOSE_NOTIFY_TIMEOUT = Duration.ofSeconds(1);
+
     /** The duration of three heartbeats. */
     private static final Duration STREAM_SILENCE_MAX = Duration.ofMinutes(1);
     /** Each byte of a body or a stream postpones the deadline by this much, so 1,000 bytes per second keep it open. */
@@ -57,6 +61,7 @@ public final class WebConnection extends ChannelInboundHandlerAdapter implements
     private volatile @Nullable InetSocketAddress client;
 
     private volatile boolean clientAuthenticated;
+    private DescriptorBudget.@Nullable Connection descriptor;
     private Phase phase = Phase.RECEIVING;
     private long deadlineNanos;
     private long limitNanos;
@@ -99,17 +104,29 @@ public final class WebConnection extends ChannelInboundHandlerAdapter implements
         Optional<ConnectionCloseReason> refusal =
                 context.limits().connections().admit(remote, () -> connection.abort(ConnectionCloseReason.UNATTACHED));
         if (refusal.isPresent()) {
-            connection.budget.close();
-            context.observer().connectionClosed(refusal.get());
-            return false;
+            return connection.refuse(refusal.get());
         }
+        Optional<DescriptorBudget.Connection> descriptor =
+                context.limits().descriptors().admit(() -> connection.abort(ConnectionCloseReason.DESCRIPTORS));
+        if (descriptor.isEmpty()) {
+            context.limits().connections().closed(remote);
+            return connection.refuse(ConnectionCloseReason.DESCRIPTORS);
+        }
+        connection.descriptor = descriptor.get();
         channel.attr(KEY).set(connection);
         channel.pipeline().addFirst(connection);
         channel.closeFuture().addListener(closed -> {
             context.limits().connections().closed(remote);
             connection.budget.close();
+            descriptor.get().closed();
         });
         return true;
+    }
+
+    private boolean refuse(ConnectionCloseReason reason) {
+        budget.close();
+        context.observer().connectionClosed(reason);
+        return false;
     }
 
     /**
@@ -151,6 +168,10 @@ public final class WebConnection extends ChannelInboundHandlerAdapter implements
         var timer =
                 channel.eventLoop().scheduleWithFixedDelay(this::checkDeadlines, period, period, TimeUnit.NANOSECONDS);
         channel.closeFuture().addListener(closed -> timer.cancel(false));
+        SslHandler tls = channel.pipeline().get(SslHandler.class);
+        if (tls != null) {
+            tls.setCloseNotifyFlushTimeoutMillis(CLOSE_NOTIFY_TIMEOUT.toMillis());
+        }
         handler.fireChannelActive();
     }
 
@@ -216,6 +237,7 @@ public final class WebConnection extends ChannelInboundHandlerAdapter implements
 
     private void enter(Phase next, Duration limit) {
         phase = next;
+        reportIdle();
         limitNanos = limit.toNanos();
         deadlineNanos = System.nanoTime() + limitNanos;
     }
@@ -230,6 +252,7 @@ public final class WebConnection extends ChannelInboundHandlerAdapter implements
 
     void process() {
         phase = Phase.PROCESSING;
+        reportIdle();
     }
 
     void awaitRequest() {
@@ -271,6 +294,13 @@ public final class WebConnection extends ChannelInboundHandlerAdapter implements
             holdingSinceNanos = bytes == 0 ? 0 : System.nanoTime();
         }
         budget.holds(bytes, holdingSinceNanos);
+        reportIdle();
+    }
+
+    private void reportIdle() {
+        if (descriptor != null) {
+            descriptor.setIdle(phase == Phase.IDLE && receivedBytes + heldBytes == 0);
+        }
     }
 
     /** Marks the connection as authenticated, which lifts the limits for unattached connections. Any thread may call this. */

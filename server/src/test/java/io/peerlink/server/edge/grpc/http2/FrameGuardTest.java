@@ -2,9 +2,9 @@ package io.peerlink.server.edge.grpc.http2;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.grpc.netty.shaded.io.netty.buffer.ByteBuf;
-import io.grpc.netty.shaded.io.netty.buffer.Unpooled;
-import io.grpc.netty.shaded.io.netty.channel.embedded.EmbeddedChannel;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.embedded.EmbeddedChannel;
 import io.peerlink.server.edge.limits.InboundBufferLimiter;
 import io.peerlink.server.edge.limits.KeyedRateLimiter;
 import io.peerlink.server.edge.session.EdgeFixture.HandClock;
