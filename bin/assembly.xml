@@ -8,7 +8,7 @@
     <fileSet>
       <directory>${project.basedir}</directory>
       <outputDirectory>bin</outputDirectory>
-      <includes><include>peerlink</include><include>peerlink-server</include><include>cluster</include><include>launch.sh</include></includes>
+      <includes><include>peerlink</include><include>peerlink-server</include><include>cluster</include><include>*.sh</include></includes>
       <fileMode>0755</fileMode>
     </fileSet>
     <fileSet>

@@ -146,6 +146,10 @@ find_runtime_options() {
   if [ "$major" -ge 24 ]; then
     RUNTIME_OPTIONS+=(--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow)
   fi
+  # Before 25.0.5, the JVM runs the call adapters of an AOT cache without checking that this processor can (JDK-8388703).
+  if [ "$major" -eq 25 ]; then
+    RUNTIME_OPTIONS+=(-XX:+UnlockDiagnosticVMOptions -XX:-AOTAdapterCaching)
+  fi
   # The JVM refuses to start with options for both an AOT cache and a class archive.
   case "${2:-} ${PEERLINK_JAVA_OPTS:-} ${JDK_JAVA_OPTIONS:-} ${JAVA_TOOL_OPTIONS:-}" in
     *-XX:AOT*) return ;;
@@ -200,7 +204,7 @@ create_class_archives() {
     exec 2>&1
     lists=$(mktemp -d) || exit
     trap 'rm -rf "$lists"' EXIT
-    "${java[@]}" -Xlog:disable -XX:DumpLoadedClassList="$lists/loaded" -Dpeerlink.log.command=true \
+    "${java[@]}" -Djava.io.tmpdir="$lists" -Xlog:disable -XX:DumpLoadedClassList="$lists/loaded" -Dpeerlink.log.command=true \
       io.peerlink.cli.CdsTrainingRun "$PEERLINK_HOME" "$archive" || exit
     # Archiving these lambdas would link many of picocli's classes, and the JVM omits an old class that is linked.
     grep -v '^@lambda-proxy .*picocli/' "$lists/loaded" > "$lists/archived"

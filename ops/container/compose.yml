@@ -3,7 +3,7 @@
 # (to renew them: sudo bin/peerlink tls issue --replace ~/peerlink-tls n1, then n2 and n3: the files keep their owner)
 #   bin/peerlink operator init ann        (put the line that it prints into router.conf)
 # then:
-#   PEERLINK_TLS=~/peerlink-tls docker compose -f ops/container/compose.yml up --build
+#   PEERLINK_TLS=~/peerlink-tls docker compose -f ops/container/compose.yml up --build        (or podman-compose)
 # Clients, with "127.0.0.1 n1 n2 n3" in /etc/hosts:
 #   bin/peerlink --servers n1:7401,n2:7402,n3:7403 --ca ~/peerlink-tls/ca.pem ...
 #   curl --cacert ~/peerlink-tls/ca.pem https://n1:7421/v1/cluster/leader
@@ -14,17 +14,13 @@ x-router: &router
   # shutdown.drain plus 30 s.
   stop_grace_period: 60s
   # Docker's default keeps every line for ever, mostly on the disk that the data are on.
-  logging: {driver: local, options: {max-size: 50m, max-file: "5"}}
+  logging: {driver: json-file, options: {max-size: 50m, max-file: "5"}}
+  # Podman's default image format has no health check.
   healthcheck:
-    # No curl in the image: bash speaks enough HTTP.
-    test:
-      - CMD
-      - bash
-      - -c
-      - exec 3<>/dev/tcp/127.0.0.1/7481 && printf 'GET /healthz HTTP/1.0\r\n\r\n' >&3 && grep -q '"alive":true' <&3
+    test: peerlink-server health
     interval: 10s
     timeout: 5s
-    start_period: 20s
+    start_period: 60s
 
 services:
   n1:

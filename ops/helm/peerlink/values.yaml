@@ -75,8 +75,8 @@ service:
   type: ClusterIP
   annotations: {}
 
-# A router is sized for 1.5 GB, and the limit adds headroom for network buffers. A higher limit does not enlarge the heap: set memory,
-# or -Xmx in javaOptions. A CPU limit would lengthen pauses and cause elections.
+# A router is sized for 1.5 GB, and the limit adds headroom for network buffers. With another limit, the router sizes itself to it, unless
+# you set memory, or -Xmx in javaOptions. A CPU limit would lengthen pauses and cause elections.
 resources:
   requests: {cpu: "1", memory: 1536Mi}
   limits: {memory: 2Gi}

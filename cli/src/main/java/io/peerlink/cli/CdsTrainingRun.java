@@ -29,12 +29,16 @@ import java.util.concurrent.CompletableFuture;
  * The JIT compiler then optimizes a new router's hot methods without observing them first.
  */
 public final class CdsTrainingRun {
-    private static final Duration TIMEOUT = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofMinutes(3);
+
+    /** A JVM that records its classes runs slowly. On a busy machine, the default timeouts let no election finish. */
+    private static final String PATIENT_ELECTIONS = "raft { election-timeout-min = 3s, election-timeout-max = 6s }";
 
     private CdsTrainingRun() {}
 
     /** @param args the distribution directory, and the path of the router's archive. This JVM lists the classes for the command line's. */
     public static void main(String[] args) throws IOException, InterruptedException {
+        // The start script sets and removes the temporary directory.
         Path directory = Files.createTempDirectory("peerlink-rehearsal");
         // The commands below must not store keys in the user's home.
         System.setProperty("user.home", directory.toString());
@@ -49,7 +53,7 @@ public final class CdsTrainingRun {
                         Path.of(args[0]),
                         directory,
                         List.of(archiving, other, other),
-                        "limits.sends-per-second = 10000000")
+                        "limits.sends-per-second = 10000000\n" + PATIENT_ELECTIONS)
                 .withWeb();
         try (cluster) {
             cluster.start();

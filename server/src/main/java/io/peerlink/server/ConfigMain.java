@@ -2,6 +2,7 @@ package io.peerlink.server;
 
 import io.peerlink.server.config.ConfigException;
 import io.peerlink.server.config.ConfigLoader;
+import io.peerlink.server.config.Container;
 import io.peerlink.server.config.ExposureWarning;
 import io.peerlink.server.config.OperatorList;
 import io.peerlink.server.config.ServerConfig;
@@ -15,7 +16,7 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 
 /**
- * Implements {@code bin/peerlink-server config check FILE} and {@code config show [-c FILE] [--origin]}. Both use the environment of this
+ * Implements {@code bin/peerlink-server config check [FILE]} and {@code config show [-c FILE] [--origin]}. Both use the environment of this
  * process. {@code show} prints the effective settings and their origins. {@code check} also validates the files that the configuration
  * refers to.
  */
@@ -30,19 +31,22 @@ final class ConfigMain {
     static int run(List<String> arguments, Map<String, String> environment) {
         List<String> rest = new ArrayList<>(arguments);
         boolean origin = rest.remove(ORIGIN);
-        boolean check = rest.size() == 2 && rest.get(0).equals("check") && !origin;
+        boolean check = (rest.size() == 1 || rest.size() == 2) && rest.get(0).equals("check") && !origin;
         boolean showFile =
                 rest.size() == 3 && rest.get(0).equals("show") && rest.get(1).equals("-c");
         if (!check && !showFile && !rest.equals(List.of("show"))) {
-            System.err.println("error: USAGE peerlink-server config check FILE | config show [-c FILE] [--origin]");
+            System.err.println("error: USAGE peerlink-server config check [FILE] | config show [-c FILE] [--origin]");
             return EXIT_USAGE;
         }
-        Optional<Path> file = rest.size() == 1 ? Optional.empty() : Optional.of(Path.of(rest.get(rest.size() - 1)));
+        Optional<Path> file =
+                rest.size() == 1 ? Container.mountedFile(environment) : Optional.of(Path.of(rest.get(rest.size() - 1)));
         try {
             if (check) {
+                file = rest.size() == 1 ? StartArguments.defaultFile(environment) : file;
                 ExposureWarning.of(ConfigLoader.check(file, environment, ConfigMain::checkReferencedFiles))
                         .forEach(warning -> System.err.println("warning: " + warning.line()));
-                System.out.println(rest.get(1) + ": ok");
+                System.out.println(
+                        (rest.size() == 1 ? file.map(Path::toString).orElse("environment") : rest.get(1)) + ": ok");
             } else {
                 List<Setting> settings = ConfigLoader.settings(file, environment);
                 settings.forEach(setting -> System.out.println(

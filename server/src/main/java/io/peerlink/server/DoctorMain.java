@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
-/** Implements {@code bin/peerlink-server doctor -c FILE}, which checks a router's configuration and data without changing them. */
+/** Implements {@code bin/peerlink-server doctor [-c FILE]}, which checks a router's configuration and data without changing them. */
 final class DoctorMain {
     private static final int EXIT_OK = 0;
     private static final int EXIT_FAILED = 1;
@@ -19,13 +19,17 @@ final class DoctorMain {
 
     /** Returns the exit code, which is 1 if any check failed. */
     static int run(List<String> arguments) {
-        if (arguments.size() != 2 || !arguments.get(0).equals("-c")) {
-            System.err.println("error: USAGE peerlink-server doctor -c FILE");
+        if (!arguments.isEmpty() && (arguments.size() != 2 || !arguments.get(0).equals("-c"))) {
+            System.err.println("error: USAGE peerlink-server doctor [-c FILE]");
             return EXIT_USAGE;
         }
         try {
-            ServerConfig config = ConfigLoader.load(Optional.of(Path.of(arguments.get(1))), System.getenv());
-            print(new Finding(Finding.Level.OK, "config", arguments.get(1), ""));
+            Optional<Path> file = arguments.isEmpty()
+                    ? StartArguments.defaultFile(System.getenv())
+                    : Optional.of(Path.of(arguments.get(1)));
+            ServerConfig config = ConfigLoader.load(file, System.getenv());
+            print(new Finding(
+                    Finding.Level.OK, "config", file.map(Path::toString).orElse("environment"), ""));
             List<Finding> findings = Doctor.examine(config);
             findings.forEach(DoctorMain::print);
             return findings.stream().anyMatch(finding -> finding.level() == Finding.Level.FAIL) ? EXIT_FAILED : EXIT_OK;

@@ -10,10 +10,12 @@ import io.peerlink.server.cluster.RouterClient;
 import io.peerlink.server.cluster.RouterIdentityVerifier;
 import io.peerlink.server.config.ExposureWarning;
 import io.peerlink.server.config.Issuer;
+import io.peerlink.server.config.LocalOperator;
 import io.peerlink.server.config.OperatorList;
 import io.peerlink.server.config.ServerConfig;
 import io.peerlink.server.dispatch.Dispatcher;
 import io.peerlink.server.edge.admin.ClusterAccess;
+import io.peerlink.server.edge.admin.OperatorTokens;
 import io.peerlink.server.edge.api.AdapterContext;
 import io.peerlink.server.edge.api.LocalApi;
 import io.peerlink.server.edge.auth.ApiTokens;
@@ -114,6 +116,7 @@ public final class PeerLinkServer implements AutoCloseable {
     private final DataDirectory data;
     private final RouterIdentityVerifier identityVerifier;
     private final LeaderGate leadership;
+    private final OperatorList operators;
     private final Halt halt;
     private final boolean embedded;
     private final Duration drain;
@@ -152,6 +155,7 @@ public final class PeerLinkServer implements AutoCloseable {
         this.sessions = new SessionRegistry(config.routerId(), config.limits(), random);
         this.drain = config.drain();
         this.tls = RouterTls.of(config);
+        this.operators = OperatorList.of(config);
         this.others = new RouterClient(tls);
         this.data = identify(config, join);
         this.identityVerifier = new RouterIdentityVerifier(config, data, others);
@@ -217,6 +221,13 @@ public final class PeerLinkServer implements AutoCloseable {
         return leadership.isLeading() && raft.read(StateView::clusterFormat) == Formats.NEWEST;
     }
 
+    /** Admits the commands in this router's container as an operator, and returns their token. */
+    String addLocalOperator(String clusterId, boolean readOnly) {
+        String token = OperatorTokens.random(clusterId, random);
+        operators.setLocal(new LocalOperator(token, readOnly));
+        return token;
+    }
+
     private void assemble(ServerConfig config, LeaderDuties duties) throws IOException {
         Optional<MonitoringServer> http = monitoring(config).map(opened -> part("http", opened));
         Threads threads = createThreads();
@@ -225,11 +236,10 @@ public final class PeerLinkServer implements AutoCloseable {
         Dispatcher dispatcher = part("dispatch", new Dispatcher(raft));
         LeaderTasks tasks = createLeaderTasks(config, replication, threads);
         EdgeContext context = createEdgeContext(config, replication, dispatcher, threads, meters);
-        OperatorList operators = OperatorList.of(config);
         Edge edge = createEdge(
                 context,
                 replication,
-                access(config, replication.log(), meters, operators, tasks.purges(), tasks.webhooks()),
+                access(config, replication.log(), meters, tasks.purges(), tasks.webhooks()),
                 meters);
         Readiness readiness = new Readiness(
                 config.routerId(), raft::status, leadership, replication.log()::reachesMajority, context.freeSpace());
@@ -253,7 +263,7 @@ public final class PeerLinkServer implements AutoCloseable {
         part("relay", edge.relay());
         scheduleClientChecks(threads.timer(), edge, readiness, replication.clock());
         scheduleClusterChecks(config, threads, duties, tasks);
-        scheduleFileReloads(threads.timer(), operators);
+        scheduleFileReloads(threads.timer());
         scheduleBackups(config, readiness, meters);
     }
 
@@ -378,6 +388,7 @@ public final class PeerLinkServer implements AutoCloseable {
     }
 
     private void openClientPorts(ServerConfig config, Edge edge, RouterMeters meters) throws IOException {
+        edge.context().limits().descriptors().refresh();
         edge.clients().start();
         serving = edge.clients();
         edge.grpc().start();
@@ -395,6 +406,7 @@ public final class PeerLinkServer implements AutoCloseable {
         schedulePeriodic(timer, RelayApi.CHECK_MS, edge.api()::check);
         schedulePeriodic(timer, CLOCK_MS, clock::poll);
         schedulePeriodic(timer, CHECK_MS, context.freeSpace()::refresh);
+        schedulePeriodic(timer, CHECK_MS, context.limits().descriptors()::refresh);
         schedulePeriodic(
                 timer, CHECK_MS, () -> edge.grpc().setReady(readiness.check().ready()));
         schedulePeriodic(timer, CHECK_MS, () -> sessions.endExpired(clock.millis()));
@@ -433,7 +445,7 @@ public final class PeerLinkServer implements AutoCloseable {
         });
     }
 
-    private void scheduleFileReloads(ScheduledExecutorService timer, OperatorList operators) {
+    private void scheduleFileReloads(ScheduledExecutorService timer) {
         tls.ifPresent(credentials -> schedulePeriodic(timer, RELOAD_MS, credentials::reload));
         schedulePeriodic(timer, RELOAD_MS, operators::reload);
     }
@@ -460,7 +472,6 @@ public final class PeerLinkServer implements AutoCloseable {
             ServerConfig config,
             ClusterLog log,
             RouterMeters meters,
-            OperatorList operators,
             PurgeCoordinator purges,
             WebhookDispatcher webhooks)
             throws IOException {

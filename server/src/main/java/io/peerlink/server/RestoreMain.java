@@ -12,7 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Implements {@code bin/peerlink-server restore DIR -c FILE [--other-cluster] [--hold]}, which restores a backup into a data directory. */
+/** Implements {@code bin/peerlink-server restore DIR [-c FILE] [--other-cluster] [--hold]}, which restores a backup into a data directory. */
 final class RestoreMain {
     private static final int EXIT_OK = 0;
     private static final int EXIT_FAILED = 1;
@@ -27,12 +27,14 @@ final class RestoreMain {
         List<String> rest = new ArrayList<>(arguments);
         boolean otherCluster = rest.remove(OTHER_CLUSTER);
         boolean hold = rest.remove("--hold");
-        if (rest.size() != 3 || !rest.get(1).equals("-c")) {
-            System.err.println("error: USAGE peerlink-server restore DIR -c FILE [" + OTHER_CLUSTER + "] [--hold]");
+        if (rest.size() != 1 && (rest.size() != 3 || !rest.get(1).equals("-c"))) {
+            System.err.println("error: USAGE peerlink-server restore DIR [-c FILE] [" + OTHER_CLUSTER + "] [--hold]");
             return EXIT_USAGE;
         }
         try {
-            ServerConfig config = ConfigLoader.load(Optional.of(Path.of(rest.get(2))), System.getenv());
+            Optional<Path> file =
+                    rest.size() == 1 ? StartArguments.defaultFile(System.getenv()) : Optional.of(Path.of(rest.get(2)));
+            ServerConfig config = ConfigLoader.load(file, System.getenv());
             Restore.Restored restored = Restore.run(config, Path.of(rest.get(0)), otherCluster, hold);
             System.out.println("restored router " + config.routerId() + " of cluster " + config.clusterId()
                     + " at index " + restored.position().index() + " of term "

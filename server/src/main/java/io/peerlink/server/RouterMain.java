@@ -1,16 +1,13 @@
 package io.peerlink.server;
 
 import io.peerlink.server.config.ConfigException;
-import io.peerlink.server.config.ConfigLoader;
+import io.peerlink.server.config.Container;
 import io.peerlink.server.config.ServerConfig;
 import io.peerlink.server.identity.StartRefusedException;
 import io.peerlink.server.raft.DamagedDataException;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
-import java.nio.file.Path;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
@@ -22,7 +19,7 @@ import org.slf4j.bridge.SLF4JBridgeHandler;
 
 /**
  * The entry point of {@code bin/peerlink-server}. {@code -c FILE} starts a router, and {@code --join} makes it wait to be added to an
- * existing cluster. {@code dev} starts a single router without a configuration file. {@code restore} restores a backup.
+ * existing cluster. {@code start} needs no file, and {@code dev} starts a single router for development. {@code restore} restores a backup.
  */
 public final class RouterMain {
     private static final int EXIT_FAILED = 1;
@@ -34,11 +31,10 @@ public final class RouterMain {
     /** A graceful shutdown takes about 3 s on two cores, after the drain. The systemd unit in {@code ops} kills the process after 60 s. */
     private static final int STOP_SECONDS_MAX = 15;
 
-    private static final String JOIN = "--join";
     private static final List<String> HELP = List.of("-h", "--help", "help");
-    private static final String USAGE = "usage: peerlink-server [--supervise] -c FILE [--join] | dev"
-            + " | restore DIR -c FILE [--other-cluster] [--hold] | doctor -c FILE | config check FILE"
-            + " | config show [-c FILE] [--origin] | optimize";
+    private static final String USAGE = "usage: peerlink-server [--supervise] -c FILE [--join] | start [--join] | dev"
+            + " | restore DIR [-c FILE] [--other-cluster] [--hold] | doctor [-c FILE] | config check [FILE]"
+            + " | config show [-c FILE] [--origin] | optimize | health";
     /** The environment variable that holds the id of the process that started this router. */
     private static final String STARTED_BY = "PEERLINK_STARTED_BY";
 
@@ -67,7 +63,7 @@ public final class RouterMain {
             System.exit(EXIT_USAGE);
         } else {
             Optional.ofNullable(System.getenv(STARTED_BY)).map(Long::valueOf).ifPresent(RouterMain::exitWithProcess);
-            run(config, List.of(args).contains(JOIN));
+            run(config, List.of(args).contains(StartArguments.JOIN));
         }
     }
 
@@ -101,19 +97,13 @@ public final class RouterMain {
                                 stopped.countDown();
                             },
                             "shutdown"));
+            Optional<Container> container = Container.of(System.getenv());
+            Optional<String> token = container
+                    .filter(any -> config.needsOperator())
+                    .map(any -> server.addLocalOperator(config.clusterId(), !isOpenForDevelopment(config)));
+            container.ifPresent(found -> ContainerAccess.publish(found, config, token));
             if (!RouterLogging.JSON) {
-                System.out.println("router " + config.routerId() + " takes clients on "
-                        + config.self().client() + "; try: bin/peerlink --servers "
-                        + config.self().client()
-                        + config.tls()
-                                .map(tls -> " --ca " + tls.clients().authority())
-                                .orElse(config.listensBeyondLoopback() ? " --insecure" : "")
-                        + " shell --id alice");
-                if (config.web().port() > 0) {
-                    System.out.println("HTTP API: " + config.webUrl() + "/v1");
-                    System.out.println("Console: " + config.webUrl() + "/");
-                }
-                System.out.flush();
+                printAddresses(config, token.filter(any -> isOpenForDevelopment(config)));
             }
         } catch (StartRefusedException e) {
             reportFailure("error: START_REFUSED " + e.getMessage());
@@ -136,21 +126,36 @@ public final class RouterMain {
         stopped.await();
     }
 
+    private static boolean isOpenForDevelopment(ServerConfig config) {
+        return config.development()
+                && !config.listsOperators()
+                && config.routers().size() == 1;
+    }
+
+    private static void printAddresses(ServerConfig config, Optional<String> operatorToken) {
+        System.out.println("router " + config.routerId() + " takes clients on "
+                + config.self().client() + "; try: bin/peerlink --servers "
+                + config.self().client()
+                + config.tls()
+                        .map(tls -> " --ca " + tls.clients().authority())
+                        .orElse(config.listensBeyondLoopback() ? " --insecure" : "")
+                + " shell --id alice");
+        if (config.web().port() > 0) {
+            System.out.println("HTTP API: " + config.webUrl() + "/v1");
+            System.out.println("Console: " + config.webUrl() + "/");
+            operatorToken.ifPresent(
+                    token -> System.out.println("Console as an operator: " + config.webUrl() + "/#operator=" + token));
+        }
+        System.out.flush();
+    }
+
     private static Optional<ServerConfig> configuration(String[] args) {
         try {
-            boolean join = args.length == 3 && args[2].equals(JOIN);
-            if ((args.length == 2 || join) && args[0].equals("-c")) {
-                return Optional.of(ConfigLoader.load(Optional.of(Path.of(args[1])), System.getenv()));
+            Optional<ServerConfig> config = StartArguments.configuration(List.of(args), System.getenv());
+            if (config.isEmpty()) {
+                reportFailure("error: " + USAGE);
             }
-            if (args.length == 1 && args[0].equals("dev")) {
-                Map<String, String> environment = new HashMap<>(System.getenv());
-                environment.putIfAbsent("PEERLINK_DATA_DIR", "data/dev");
-                environment.putIfAbsent("PEERLINK_HTTP_PORT", "7481");
-                environment.putIfAbsent("PEERLINK_WEB_PORT", "7421");
-                environment.putIfAbsent("PEERLINK_DEVELOPMENT", "true");
-                return Optional.of(ConfigLoader.load(Optional.empty(), environment));
-            }
-            reportFailure("error: " + USAGE);
+            return config;
         } catch (ConfigException e) {
             printProblems(e, RouterMain::reportFailure);
         }

@@ -1,12 +1,12 @@
 package io.peerlink.statemachine;
 
 /**
- * The router's memory: the total that the start script passes on from {@code PEERLINK_MEMORY}, and the heap. The sizes of caches and queues
- * never affect the replicated state.
+ * The router's memory: the total that the start script passes on from {@code PEERLINK_MEMORY} or the memory limit, and the heap. The sizes of
+ * caches and queues never affect the replicated state.
  */
 public final class MemoryBudget {
     private static final long DEFAULT_MIB = 1536;
-    private static final long MIB = Math.max(DEFAULT_MIB, Long.getLong("peerlink.memory.mib", DEFAULT_MIB));
+    private static final long MIB = Long.getLong("peerlink.memory.mib", DEFAULT_MIB);
     private static final long HEAP_MIB = Runtime.getRuntime().maxMemory() >> 20;
 
     /** The heap in which caches and queues have their full size: {@code -Xmx256m} without a survivor space. */
@@ -23,6 +23,11 @@ public final class MemoryBudget {
     /** Scales a size that suits the default memory to this router's memory. */
     public static long scale(long size) {
         return size * MIB / DEFAULT_MIB;
+    }
+
+    /** Like {@link #scale}, for a buffer that gains nothing from more than its usual size. */
+    public static long shrink(long usual) {
+        return Math.min(usual, scale(usual));
     }
 
     /** Like {@link #scale}, for a cache in the heap. */

@@ -41,8 +41,8 @@ public record OperatorClients(TrustPolicy routers, Duration timeout, String oper
         return !operator.isEmpty() || operatorToken().isPresent();
     }
 
-    /** An operator's key takes precedence. */
-    private Optional<OperatorToken> operatorToken() {
+    /** Returns the token in the environment, unless an operator's key takes precedence. */
+    public Optional<OperatorToken> operatorToken() {
         return operator.isEmpty() ? Secrets.operatorToken().map(OperatorToken::of) : Optional.empty();
     }
 

@@ -33,8 +33,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Loads a router's configuration. The file overrides the built-in defaults (the documented {@code conf/peerlink.conf}), and environment
- * variables override the file. All problems are collected and reported together.
+ * Loads a router's configuration. The file overrides the built-in defaults (the documented {@code conf/peerlink.conf}) and those of a
+ * {@link Container}. Environment variables override the file. All problems are collected and reported together.
  */
 public final class ConfigLoader {
     private static final String ROOT = "peerlink";
@@ -46,6 +46,7 @@ public final class ConfigLoader {
 
     /** Variables of the start scripts, the log and the command line, which a router may have in its environment. */
     private static final Set<String> NON_CONFIG_VARIABLES = Set.of(
+            Container.VARIABLE,
             "PEERLINK_HOME",
             "PEERLINK_TARGET",
             "PEERLINK_NO_BUILD",
@@ -136,8 +137,14 @@ public final class ConfigLoader {
                 return ConfigFactory.empty();
             });
         }
-        Config merged = variables(defaults, environment).withFallback(given).withFallback(defaults);
-        return resolve(merged, defaults, source);
+        Optional<Container> container = Container.of(environment);
+        Config completed = container.isPresent() ? container.get().complete(given, environment) : given;
+        Config merged = variables(defaults, environment).withFallback(completed).withFallback(defaults);
+        Config resolved = resolve(merged, defaults, source);
+        if (container.isPresent() && problems.isEmpty()) {
+            container.get().warnIfOverridden(given, resolved);
+        }
+        return resolved;
     }
 
     /** Resolves substitutions. If one fails, resolves each key separately, so that the remaining keys are still validated. */

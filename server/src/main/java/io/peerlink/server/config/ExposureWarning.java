@@ -13,6 +13,13 @@ public record ExposureWarning(String problem, String advice) {
                     "development mode: anyone who reaches the web port can administer the cluster",
                     "do not expose this router through a proxy or tunnel"));
         }
+        if (config.development()
+                && !config.servesOnlyLoopback()
+                && config.registration() == ServerConfig.Registration.OPEN) {
+            warnings.add(new ExposureWarning(
+                    "development mode: this router is open to anyone who reaches its ports, who can register a name and send messages",
+                    "publish the ports only on 127.0.0.1"));
+        }
         if (config.declaresProxy() && config.registration() == ServerConfig.Registration.OPEN) {
             warnings.add(new ExposureWarning(
                     "registration is open behind a proxy, so anyone who reaches the proxy can register a name",

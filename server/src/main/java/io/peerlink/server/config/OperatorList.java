@@ -22,6 +22,7 @@ public final class OperatorList {
 
     private final Access access;
     private volatile List<Operator> operators;
+    private volatile Optional<LocalOperator> local = Optional.empty();
     private String loadedText = "";
     /** The last logged load error, to avoid repeating it on every reload. */
     private String lastError = "";
@@ -100,6 +101,15 @@ public final class OperatorList {
         return operators.stream()
                 .filter(operator -> operator.publicKey().equals(publicKey))
                 .findFirst();
+    }
+
+    public void setLocal(LocalOperator operator) {
+        local = Optional.of(operator);
+    }
+
+    /** Returns the local operator if this is its token. */
+    public Optional<Operator> withLocalToken(String token) {
+        return local.filter(operator -> operator.has(token)).map(LocalOperator::operator);
     }
 
     /** Returns the number of failed reloads. It increases with every attempt while the file is invalid. */

@@ -76,9 +76,16 @@ public record ServerConfig(
                 .orElseThrow();
     }
 
-    /** Returns the host to listen on: {@code bind-host} if it is set, and otherwise the host of the address. */
+    /**
+     * Returns the host to listen on: {@code bind-host} if it is set, and otherwise the host of the address. The Raft port of a single
+     * development router stays on its loopback address, because anyone who reached it could write the log.
+     */
     public String bindHost(HostPort address) {
-        return bindHost.isEmpty() ? address.host() : bindHost;
+        boolean privateRaftPort = development
+                && routers.size() == 1
+                && address.equals(routers.get(0).raft())
+                && Web.isLoopbackName(address.host());
+        return bindHost.isEmpty() || privateRaftPort ? address.host() : bindHost;
     }
 
     /** Returns true if other machines can reach one of this router's ports. A host that cannot be resolved counts as reachable. */

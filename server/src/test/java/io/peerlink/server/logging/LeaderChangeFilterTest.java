@@ -6,6 +6,9 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.LoggingEvent;
 import ch.qos.logback.core.spi.FilterReply;
+import java.util.function.Function;
+import org.apache.ratis.protocol.exceptions.ServerNotReadyException;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.slf4j.LoggerFactory;
@@ -27,5 +30,17 @@ final class LeaderChangeFilterTest {
 
         assertThat(new LeaderChangeFilter().decide(new LoggingEvent(Logger.FQCN, logger, Level.WARN, line, null, null)))
                 .isEqualTo(expected);
+    }
+
+    @Test
+    void dropsTheErrorOfAnAppendThatReachesAStoppingRouter() {
+        Logger logger = (Logger) LoggerFactory.getLogger("org.apache.ratis.StopProbe");
+        logger.setLevel(Level.WARN);
+        Function<Throwable, FilterReply> decision = cause -> new LeaderChangeFilter()
+                .decide(new LoggingEvent(Logger.FQCN, logger, Level.ERROR, "n1: Failed appendEntries*", cause, null));
+
+        assertThat(decision.apply(new ServerNotReadyException("n1 is not in [STARTING, RUNNING]")))
+                .isEqualTo(FilterReply.DENY);
+        assertThat(decision.apply(new IllegalStateException("a gap"))).isEqualTo(FilterReply.NEUTRAL);
     }
 }

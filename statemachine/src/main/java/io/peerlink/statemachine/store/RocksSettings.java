@@ -49,7 +49,7 @@ final class RocksSettings implements AutoCloseable {
                 .setCreateMissingColumnFamilies(true)
                 // There is no write-ahead log, so flushing one family alone would persist only part of an entry.
                 .setAtomicFlush(true)
-                .setDbWriteBufferSize(64 * MIB)
+                .setDbWriteBufferSize(MemoryBudget.shrink(64 * MIB))
                 .setMaxBackgroundJobs(2)
                 // Compaction writes files of up to 64 MB. Syncing one at once stalled the Raft log's fsyncs, and thus
                 // all clients, for 100 to 180 ms.

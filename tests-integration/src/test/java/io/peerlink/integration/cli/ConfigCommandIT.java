@@ -86,7 +86,7 @@ final class ConfigCommandIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"4", "1g", "1.5g", "129g", "-4g", "99999999999999999999g", "a[$(id)]g"})
+    @ValueSource(strings = {"4", "511m", "1.5g", "129g", "-4g", "99999999999999999999g", "a[$(id)]g"})
     void invalidMemoryIsRefused(String memory) throws IOException, InterruptedException {
         ProcessBuilder builder = new ProcessBuilder(
                 Distribution.home().resolve("bin/peerlink-server").toString(), "config", "show");
@@ -94,7 +94,7 @@ final class ConfigCommandIT {
         Process process = builder.start();
 
         assertThat(process.getErrorStream())
-                .hasContent("error: USAGE PEERLINK_MEMORY must be a whole number of m or g, from 1536m to 128g, not "
+                .hasContent("error: USAGE PEERLINK_MEMORY must be a whole number of m or g, from 512m to 128g, not "
                         + memory);
         assertThat(process.waitFor()).isEqualTo(USAGE);
     }

@@ -61,6 +61,13 @@ final class StartOptionsIT {
                 .doesNotContain(SHARED_ARCHIVE);
     }
 
+    @ParameterizedTest
+    @CsvSource({"17, false", "25, true"})
+    void java25CachesNoCodeForOneProcessor(int release, boolean disabled) throws Exception {
+        assertThat(options(release, Map.of(), "-c router.conf").contains("-XX:-AOTAdapterCaching"))
+                .isEqualTo(disabled);
+    }
+
     private List<String> options(int javaRelease, Map<String, String> environment, String arguments)
             throws IOException, InterruptedException {
         Path java = Files.createDirectories(directory.resolve("bin")).resolve("java");

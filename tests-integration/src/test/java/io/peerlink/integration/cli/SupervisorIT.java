@@ -145,4 +145,12 @@ final class SupervisorIT {
                         "Restart=always",
                         "RestartPreventExitStatus=2 4 73 74");
     }
+
+    @Test
+    void systemdUnitCanWriteTheDocumentedBackupDirectory() {
+        assertThat(Distribution.checkout().resolve("docs/operating.md"))
+                .content()
+                .contains("dir = \"/mnt/backups\"");
+        assertThat(OpsFiles.read(OpsFiles.service())).containsPattern("(?m)^ReadWritePaths=.* -/mnt/backups");
+    }
 }

@@ -27,6 +27,7 @@ import picocli.CommandLine.Spec;
         header = "Print a link that opens the web console as an operator.",
         description = {
             "The link contains a short-lived token of the operator that --operator names, so treat it like a password.",
+            "Without that option, it contains the token in PEERLINK_OPERATOR_TOKEN, and --ttl has no effect.",
             "If the routers need no operator key, the command prints the plain address."
         })
 public final class ConsoleCommand implements Runnable {
@@ -69,14 +70,13 @@ public final class ConsoleCommand implements Runnable {
             print(options, List.of("url"), List.of(page));
             return;
         }
-        if (key.isEmpty()) {
-            throw new CliException(
-                    ExitCode.NOT_AUTHORISED,
-                    "OPERATOR_NEEDED",
-                    "a sign-in link for this cluster needs an operator's key",
-                    "add --operator NAME; peers can use the console at " + page + " without one");
-        }
-        OperatorToken token = admin.createToken(ttl);
+        OperatorToken token = key.map(any -> admin.createToken(ttl))
+                .or(options.operators()::operatorToken)
+                .orElseThrow(() -> new CliException(
+                        ExitCode.NOT_AUTHORISED,
+                        "OPERATOR_NEEDED",
+                        "a sign-in link for this cluster needs an operator's key",
+                        "add --operator NAME; peers can use the console at " + page + " without one"));
         print(options, List.of("url", "expires_at"), List.of(page + "#operator=" + token.secret(), token.expiresAt()));
     }
 

@@ -72,7 +72,7 @@ public final class AdminHandler {
     }
 
     /** See {@link OperatorGate#admitForRelay}. */
-    public CompletableFuture<Boolean> admitForRelay(OperatorCall<?> call) {
+    public CompletableFuture<OperatorGate.RelayAdmission> admitForRelay(OperatorCall<?> call) {
         try {
             return CompletableFuture.supplyAsync(() -> gate.admitForRelay(call), context.work());
         } catch (RejectedExecutionException e) {

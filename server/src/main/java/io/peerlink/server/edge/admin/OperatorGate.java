@@ -7,6 +7,7 @@ import io.peerlink.protocol.v1.ErrorCode;
 import io.peerlink.protocol.v1.GetChallengeResponse;
 import io.peerlink.protocol.v1.OperatorProof;
 import io.peerlink.server.audit.AuditLog;
+import io.peerlink.server.config.LocalOperator;
 import io.peerlink.server.config.OperatorList;
 import io.peerlink.server.config.ServerConfig;
 import io.peerlink.server.config.ServerConfig.Operator;
@@ -70,6 +71,16 @@ public final class OperatorGate {
         this.proofNeeded = config.needsOperator();
     }
 
+    /** What a router has established about a call that it relays. */
+    public enum RelayAdmission {
+        /** It has verified the credential, and redeemed any challenge. */
+        VERIFIED,
+        /** It needs no proof, and so has not redeemed the challenge. */
+        UNVERIFIED,
+        /** The caller is its local operator, whose token no other router knows. */
+        LOCAL_OPERATOR
+    }
+
     public GetChallengeResponse challenge() {
         return GetChallengeResponse.newBuilder()
                 .setNonce(challenges.issue())
@@ -121,12 +132,14 @@ public final class OperatorGate {
     /**
      * Authenticates a call that another router will execute and audit. Only this router can redeem the challenge that it
      * issued. The other router verifies the signature again, against its own list of operators.
-     *
-     * @return false if this router needs no proof, and so has not redeemed the challenge
      */
-    boolean admitForRelay(OperatorCall<?> call) {
+    RelayAdmission admitForRelay(OperatorCall<?> call) {
         Operator unused = requireAndAuditDenial(call);
-        return proofNeeded;
+        if (call.proof().isEmpty()
+                && operators.withLocalToken(call.bearerToken()).isPresent()) {
+            return RelayAdmission.LOCAL_OPERATOR;
+        }
+        return proofNeeded ? RelayAdmission.VERIFIED : RelayAdmission.UNVERIFIED;
     }
 
     private static RouterException unwritable(OperatorCall<?> call, @Nullable Throwable failure) {
@@ -198,6 +211,9 @@ public final class OperatorGate {
     }
 
     private Operator authenticate(OperatorCall<?> call) {
+        if (call.localOperator()) {
+            return LocalOperator.OF_ANOTHER_ROUTER;
+        }
         // Verify a token even if none is required, so that a client cannot mistake a bad token for a valid one.
         if (call.proof().isEmpty() && !call.bearerToken().isEmpty()) {
             return tokens.verify(call.bearerToken(), System.currentTimeMillis());

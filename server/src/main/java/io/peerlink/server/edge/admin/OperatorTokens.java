@@ -4,28 +4,48 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.peerlink.protocol.v1.ErrorCode;
 import io.peerlink.protocol.v1.OperatorToken;
+import io.peerlink.server.config.LocalOperator;
 import io.peerlink.server.config.OperatorList;
 import io.peerlink.server.config.ServerConfig;
 import io.peerlink.server.config.ServerConfig.Operator;
 import io.peerlink.server.edge.auth.Signatures;
 import io.peerlink.server.edge.protocol.ErrorMapper;
 import io.peerlink.server.edge.protocol.RouterException;
+import java.security.SecureRandom;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Base64;
 
 /**
  * Verifies operator tokens. A token is self-contained and checked against the current operator list, so it needs no
  * replicated state and works without a leader. Thread-safe.
  */
-record OperatorTokens(ServerConfig config, OperatorList operators) {
+public record OperatorTokens(ServerConfig config, OperatorList operators) {
     private static final String PREFIX = "plo_";
     private static final int LENGTH_MAX = 512;
     private static final long CLOCK_SKEW_MS = 60_000;
     private static final ByteString PURPOSE = ByteString.copyFromUtf8("peerlink-operator-token-v1");
 
+    private static final long NEVER_MS = Instant.parse("9999-12-31T00:00:00Z").toEpochMilli();
+
+    /** Creates the token of a {@link LocalOperator}. Random bytes replace the signature, and clients parse it like any other token. */
+    public static String random(String clusterId, SecureRandom random) {
+        byte[] secret = new byte[32];
+        random.nextBytes(secret);
+        OperatorToken token = OperatorToken.newBuilder()
+                .setClusterId(clusterId)
+                .setExpiresAtMs(NEVER_MS)
+                .setSignature(ByteString.copyFrom(secret))
+                .build();
+        return PREFIX + Base64.getUrlEncoder().withoutPadding().encodeToString(token.toByteArray());
+    }
+
     /** Returns the operator, or throws {@code OPERATOR_NEEDED}. Verifies a signature, so do not call it on an event loop. */
     Operator verify(String text, long nowMs) {
-        OperatorToken token = parse(text);
+        return operators.withLocalToken(text).orElseGet(() -> verifySigned(parse(text), nowMs));
+    }
+
+    private Operator verifySigned(OperatorToken token, long nowMs) {
         Operator operator = operators
                 .withKey(token.getPublicKey())
                 .orElseThrow(() -> refusal("the token's key is not among this router's operators"));

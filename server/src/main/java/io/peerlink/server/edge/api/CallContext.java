@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param closed the adapter completes it when the client has read the response or has gone. Until then the call holds
  *     its query permit and, on a follower, its stream to the leader.
  * @param relayedBy the id of the router that relayed the call and redeemed its operator challenge; empty otherwise
+ * @param localOperator whether the relaying router has verified the caller as its local operator
  */
 public record CallContext(
         String sessionToken,
@@ -28,7 +29,8 @@ public record CallContext(
         ByteString channelBinding,
         Consumer<String> onAuthenticated,
         CompletableFuture<Void> closed,
-        String relayedBy) {
+        String relayedBy,
+        boolean localOperator) {
     /** Creates the context of a call that a client made on this router. Adapters use only this constructor. */
     public CallContext(
             String sessionToken,
@@ -38,7 +40,7 @@ public record CallContext(
             ByteString channelBinding,
             Consumer<String> onAuthenticated,
             CompletableFuture<Void> closed) {
-        this(sessionToken, bearerToken, operatorProof, remote, channelBinding, onAuthenticated, closed, "");
+        this(sessionToken, bearerToken, operatorProof, remote, channelBinding, onAuthenticated, closed, "", false);
     }
 
     CallContext withoutOperatorProof() {
@@ -50,7 +52,14 @@ public record CallContext(
                 channelBinding,
                 onAuthenticated,
                 closed,
-                relayedBy);
+                relayedBy,
+                localOperator);
+    }
+
+    /** Replaces the token, which must not leave this router. */
+    CallContext asLocalOperator() {
+        return new CallContext(
+                "", "", ByteString.EMPTY, remote, channelBinding, onAuthenticated, closed, relayedBy, true);
     }
 
     /** Omits the credentials. */

@@ -524,6 +524,7 @@ public final class LocalApi implements ClientApi, BackupApi {
                 call.channelBinding(),
                 String.valueOf(call.remote()),
                 call.relayedBy(),
+                call.localOperator(),
                 Operations.named(method)
                         .filter(operation -> operation.is(Operation.Trait.READ_ONLY))
                         .isPresent(),
@@ -551,8 +552,11 @@ public final class LocalApi implements ClientApi, BackupApi {
     public CompletableFuture<CallContext> admitForRelay(String method, Message request, CallContext caller) {
         return admin == null
                 ? unbound(method)
-                : admin.admitForRelay(operatorCall(method, request, caller))
-                        .thenApply(verified -> verified ? caller : caller.withoutOperatorProof());
+                : admin.admitForRelay(operatorCall(method, request, caller)).thenApply(admission -> switch (admission) {
+                    case VERIFIED -> caller;
+                    case UNVERIFIED -> caller.withoutOperatorProof();
+                    case LOCAL_OPERATOR -> caller.asLocalOperator();
+                });
     }
 
     /** Throws {@code UPGRADE_PENDING} if the request has a field that the cluster format cannot carry yet. */

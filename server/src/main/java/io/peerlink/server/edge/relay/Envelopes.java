@@ -49,7 +49,8 @@ public final class Envelopes {
         return of(open(config, method, request, caller.remote(), caller.channelBinding())
                 .setSessionToken(caller.sessionToken())
                 .setBearerToken(caller.bearerToken())
-                .setOperatorProof(caller.operatorProof()));
+                .setOperatorProof(caller.operatorProof())
+                .setLocalOperator(caller.localOperator()));
     }
 
     public static byte[] of(Open.Builder open) {

@@ -43,7 +43,8 @@ final class ServedCall implements Served {
                 peer -> tunnel.send(
                         Envelope.newBuilder().setAuthenticated(peer).build().toByteArray()),
                 new CompletableFuture<>(),
-                open.getRouterId());
+                open.getRouterId(),
+                open.getLocalOperator());
     }
 
     ServedCall start(Open open) {

@@ -14,6 +14,7 @@ import io.peerlink.protocol.v1.OperatorProof;
 import io.peerlink.protocol.v1.OperatorToken;
 import io.peerlink.server.audit.AuditLog;
 import io.peerlink.server.config.ConfigLoader;
+import io.peerlink.server.config.LocalOperator;
 import io.peerlink.server.config.OperatorList;
 import io.peerlink.server.config.ServerConfig;
 import io.peerlink.server.edge.auth.Signatures;
@@ -28,6 +29,7 @@ import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
+import java.security.SecureRandom;
 import java.security.Signature;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -132,6 +134,7 @@ final class OperatorGateTest {
                         ByteString.copyFromUtf8("another certificate"),
                         FROM,
                         "",
+                        false,
                         false,
                         Formats.BASELINE),
                 "does not match the call");
@@ -323,11 +326,11 @@ final class OperatorGateTest {
     void aRelayingRouterRedeemsTheChallengeOnce() throws Exception {
         OperatorCall<?> call = call(REQUEST, proof(gate.challenge(), keys, LOCK, REQUEST));
 
-        assertThat(gate.admitForRelay(call)).isTrue();
+        assertThat(gate.admitForRelay(call)).isEqualTo(OperatorGate.RelayAdmission.VERIFIED);
         assertThatThrownBy(() -> gate.admitForRelay(call)).hasMessageContaining("already used");
         assertThat(gate("").admitForRelay(call))
                 .as("a router without operators does not authorize relayed calls")
-                .isFalse();
+                .isEqualTo(OperatorGate.RelayAdmission.UNVERIFIED);
     }
 
     @Test
@@ -344,6 +347,37 @@ final class OperatorGateTest {
         refused(call(REQUEST, proof), "came from another router");
         refused(relayed(proof(ofFollower, unlisted, LOCK, REQUEST), "n2"), "not among this router's operators");
         refused(relayed(ByteString.EMPTY, "n2"), "needs an operator's key");
+    }
+
+    @Test
+    void theLocalOperatorHasOneTokenAndOnlyReadsAtOtherRouters() throws Exception {
+        ServerConfig config = ConfigLoader.load(Optional.empty(), Map.of());
+        OperatorList operators = OperatorList.of(config);
+        String token = OperatorTokens.random(config.clusterId(), new SecureRandom());
+        operators.setLocal(new LocalOperator(token, false));
+        OperatorGate own = new OperatorGate(config, operators, audit(), new Random(1), METERS);
+
+        assertThat(own.require(bearing(token))).isEqualTo("(container)");
+        assertThat(own.admitForRelay(bearing(token))).isEqualTo(OperatorGate.RelayAdmission.LOCAL_OPERATOR);
+        assertThatThrownBy(() -> own.require(bearing(OperatorTokens.random(config.clusterId(), new SecureRandom()))))
+                .hasMessageContaining("OPERATOR_NEEDED");
+        refused(bearing(token), "not among this router's operators");
+        assertThat(gate.require(ofLocalOperator(true))).isEqualTo("(container)");
+        assertThatThrownBy(() -> gate.require(ofLocalOperator(false))).hasMessageContaining("read-only");
+    }
+
+    private static OperatorCall<?> ofLocalOperator(boolean readOnly) {
+        return new OperatorCall<>(
+                LOCK.getFullMethodName(),
+                REQUEST,
+                ByteString.EMPTY,
+                "",
+                CERTIFICATE,
+                FROM,
+                "n2",
+                true,
+                readOnly,
+                Formats.BASELINE);
     }
 
     @Test
@@ -386,12 +420,12 @@ final class OperatorGateTest {
 
     private static OperatorCall<?> call(LockPeerRequest request, ByteString proof) {
         return new OperatorCall<>(
-                LOCK.getFullMethodName(), request, proof, "", CERTIFICATE, FROM, "", false, Formats.BASELINE);
+                LOCK.getFullMethodName(), request, proof, "", CERTIFICATE, FROM, "", false, false, Formats.BASELINE);
     }
 
     private static OperatorCall<?> relayed(ByteString proof, String by) {
         return new OperatorCall<>(
-                LOCK.getFullMethodName(), REQUEST, proof, "", CERTIFICATE, FROM, by, false, Formats.BASELINE);
+                LOCK.getFullMethodName(), REQUEST, proof, "", CERTIFICATE, FROM, by, false, false, Formats.BASELINE);
     }
 
     private static OperatorCall<?> bearing(String token) {
@@ -403,6 +437,7 @@ final class OperatorGateTest {
                 CERTIFICATE,
                 FROM,
                 "",
+                false,
                 false,
                 Formats.BASELINE);
     }
