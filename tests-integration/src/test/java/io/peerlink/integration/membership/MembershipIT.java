@@ -187,7 +187,6 @@ final class MembershipIT {
     }
 
     @Test
-    @Tag("long")
     @Order(6)
     void aLeaderIsRemovedUnderLoadAndStopsAndItsIdIsNotUsedAgain() throws IOException {
         LocalRouter leaving = CLUSTER.leader();
@@ -210,7 +209,6 @@ final class MembershipIT {
     }
 
     @Test
-    @Tag("long")
     @Order(7)
     void routerRemovedWhileDownExitsPermanently() throws IOException {
         LocalRouter newcomer = join("n6");
