@@ -63,7 +63,8 @@
     <grpc.version>1.86.0</grpc.version>
     <!-- The executable of newer generators does not resolve from Central; generated code is compatible. -->
     <grpc.generator.version>1.83.1</grpc.generator.version>
-    <protobuf.version>4.37.1</protobuf.version>
+    <!-- Compiled against 4.37, the generated builders call a method that the runtimes of Spring Boot's BOMs lack. -->
+    <protobuf.version>4.36.2</protobuf.version>
     <!-- Generated code refuses an older runtime, and an application's BOM chooses the runtime. Keep this at or below Tink's generator. -->
     <protoc.version>4.33.5</protoc.version>
     <picocli.version>4.7.7</picocli.version>
