@@ -36,7 +36,7 @@ END
 }
 
 stop_engine() {
-  podman --log-level fatal rm --all --force --time 0 > /dev/null || true
+  podman rm --all --force --time 0 &> /dev/null || true
   umount -l "$work/storage/overlay" 2> /dev/null || true
   find /sys/fs/cgroup -depth -type d -path "*/${work##*/}*" -exec rmdir {} + 2> /dev/null || true
 }
