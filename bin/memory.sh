@@ -68,7 +68,7 @@ size_large() {
   fi
 }
 
-# Adds the options for a limit of $1 MiB. Only in the image is a large limit known to be for this router alone.
+# Adds the options for a limit of $1 MiB. Outside the image, other processes may share the limit, so the router never grows.
 size_for_limit() {
   if [ "$1" -lt 480 ]; then
     echo "warning: the memory limit of $1 MiB is below 512 MB, so the kernel may kill this router under load" >&2

@@ -14,6 +14,9 @@ import java.util.Optional;
 final class StartArguments {
     static final String JOIN = "--join";
 
+    private static final List<String> ACCESS_CONTROL =
+            List.of("PEERLINK_ACCESS_OPERATORS", "PEERLINK_ACCESS_OPERATORS_FILE", "PEERLINK_ACCESS_ISSUERS");
+
     private StartArguments() {}
 
     /**
@@ -63,8 +66,8 @@ final class StartArguments {
         }
         // A published port reaches only a router that listens beyond loopback.
         environment.putIfAbsent("PEERLINK_INSECURE", "true");
-        // Whoever lists operators expects to invite the peers.
-        if (given.keySet().stream().noneMatch(name -> name.startsWith("PEERLINK_ACCESS_OPERATORS"))) {
+        // A router with operators or issuers keeps the default, which requires an invite.
+        if (ACCESS_CONTROL.stream().noneMatch(given::containsKey)) {
             environment.putIfAbsent("PEERLINK_ACCESS_REGISTRATION", "open");
         }
         return environment;

@@ -15,6 +15,8 @@ import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests how a router in the container image finds its configuration. */
 final class StartArgumentsTest {
@@ -49,9 +51,10 @@ final class StartArgumentsTest {
         assertThat(ExposureWarning.of(config)).singleElement().asString().contains("open to anyone");
     }
 
-    @Test
-    void devWithOperatorsStillNeedsInvites() {
-        environment.put("PEERLINK_ACCESS_OPERATORS_FILE", "operators.conf");
+    @ParameterizedTest
+    @CsvSource({"PEERLINK_ACCESS_OPERATORS_FILE, operators.conf", "PEERLINK_ACCESS_ISSUERS, []"})
+    void devWithOperatorsOrIssuersStillNeedsInvites(String variable, String value) {
+        environment.put(variable, value);
 
         assertThat(load("dev").registration()).isEqualTo(Registration.INVITE);
     }

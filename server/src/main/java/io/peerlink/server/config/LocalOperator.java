@@ -7,7 +7,7 @@ import java.security.MessageDigest;
 
 /**
  * The operator of the commands that run in a router's own container. It has no key, and its token lasts as long as the router's process.
- * Whoever can read the token can also read the router's data.
+ * Only the router's user can read the token, and that user can already read the router's data.
  */
 public record LocalOperator(String token, boolean readOnly) {
     /** No listed operator can have this name. */
