@@ -161,8 +161,10 @@ final class FakeRouter implements AutoCloseable {
 
     /** Fails all streams without a GoingAway frame. */
     void breakStreams() {
-        streams.forEach(stream -> stream.fail(Status.UNAVAILABLE.withDescription("broken by the test")));
-        streams.clear();
+        // A client may reconnect before the last stream has failed, and its new stream must stay in the list.
+        List<FakeStream> broken = List.copyOf(streams);
+        streams.removeAll(broken);
+        broken.forEach(stream -> stream.fail(Status.UNAVAILABLE.withDescription("broken by the test")));
     }
 
     /** Pushes new inbox entries to the subscribers. */
