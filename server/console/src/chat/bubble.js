@@ -62,7 +62,7 @@ export function Bubble({ session: { http, name: self }, timeline, message, first
         <div class="actions">
           ${kind !== "queue" && action("react", "React")}
           ${!readOnly && action("reply", "Reply")}
-          ${own && !readOnly && !note && kind !== "queue" && action("edit", "Edit")}
+          ${own && !readOnly && !note && !message.imported && kind !== "queue" && action("edit", "Edit")}
           ${own && action("trash", "Retract")}
           <a class="icon-button" href=${`#/trace/${id}`} title="Trace" aria-label="Trace"><${Icon} name="trace" /></a>
         </div>

@@ -106,6 +106,8 @@ public enum ErrorCategory {
                     LEASE_LOST,
                     REVISION_EXPIRED,
                     NOT_EDITABLE,
+                    IMPORT_MISMATCH,
+                    NOT_IMPORTABLE,
                     ROUTER_EXISTS,
                     CHANGE_REFUSED -> CONFLICT;
             case TOO_MANY_TOKENS,

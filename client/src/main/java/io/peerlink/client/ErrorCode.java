@@ -242,14 +242,18 @@ public enum ErrorCode {
     TOO_MANY_WEBHOOKS,
     /** The routers cannot list the changes since this revision, so the client must reload the history. */
     REVISION_EXPIRED,
-    /** The message is a job or was retracted. For an edit, it may also be sealed or older than limits.edit-window. */
+    /** The message is a job or was retracted. For an edit, it may also be sealed, imported or older than limits.edit-window. */
     NOT_EDITABLE,
     /** The message has reactions with 20 other keys. */
     TOO_MANY_REACTIONS,
     /** The retention is below 1 second or above retention.max. */
     BAD_RETENTION,
     /** This peer's JWT issuer has suspended it. The client is refused. A new one can use the same credential once the user is restored. */
-    SUSPENDED;
+    SUSPENDED,
+    /** An import does not start at the group's last sequence. */
+    IMPORT_MISMATCH,
+    /** An import names a group that has had a member, or that does not share its history. */
+    NOT_IMPORTABLE;
 
     /** Returns true for the TLS failures {@link #UNTRUSTED_ROUTER} and {@link #TLS_MISMATCH}. */
     public boolean isDistrust() {

@@ -45,7 +45,7 @@ public record UserText(String content, Charset charset, boolean byteOrderMark, O
     }
 
     /** Reads the byte order mark. Without one, the zero bytes of an initial ASCII character reveal the encoding. */
-    static Charset detect(byte[] start) {
+    public static Charset detect(byte[] start) {
         int first = start.length < 2 ? -1 : (start[0] & 0xFF) << 8 | (start[1] & 0xFF);
         boolean zerosFollow = start.length >= 4 && start[2] == 0 && start[3] == 0;
         if (first == 0 && start.length >= 4) {

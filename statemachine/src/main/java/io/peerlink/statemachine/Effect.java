@@ -51,6 +51,9 @@ public sealed interface Effect {
      */
     record GroupChanged(String group, String peer, boolean adminsOnly) implements Effect {}
 
+    /** A managed group of this issuer moved to the end of its feed. */
+    record FeedChanged(String issuer) implements Effect {}
+
     record MuteChanged(String peer, String conversation) implements Effect {}
 
     /** The webhook was set, changed or removed. */

@@ -35,7 +35,7 @@ public final class Formats {
     /** The format of version 0.5. It adds managed groups, suspension, the rules of issuers and a cursor for receipts, charges edits, records the lineage of tokens, and keeps the final states of trimmed messages. */
     public static final int VERSION_0_5 = 16;
 
-    /** The format of version 0.6. It keeps restrictions in force, remembers ended leases and tokens, and deletes the history of a group. */
+    /** The format of version 0.6. It adds the feed, imports and the versions of edits, keeps restrictions in force, remembers ended leases and tokens, and deletes the history of a group. */
     public static final int VERSION_0_6 = 17;
 
     /** The highest log format that this version reads and writes. */
@@ -100,6 +100,9 @@ public final class Formats {
     }
 
     public static int of(BackEndCommand command) {
+        if (command.hasImportMessages()) {
+            return VERSION_0_6;
+        }
         return command.hasPutGroup()
                         || command.getByOperator()
                         || command.getPutUser().hasSuspended()

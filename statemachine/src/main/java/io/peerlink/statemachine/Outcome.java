@@ -153,8 +153,16 @@ public sealed interface Outcome {
      * The message has the requested body or reaction.
      *
      * @param editedAtMs 0 if its body is the original one
+     * @param ignored true if an edit's version was not above the message's, so that the message may have another body
      */
-    record MessageChanged(String conversation, long editedAtMs) implements Outcome {}
+    record MessageChanged(String conversation, long editedAtMs, long version, boolean ignored) implements Outcome {
+        public MessageChanged(String conversation, long editedAtMs) {
+            this(conversation, editedAtMs, 0, false);
+        }
+    }
+
+    /** @param applied false if the import did not start at the group's last sequence, so that nothing changed */
+    record Imported(boolean applied, long lastSequence) implements Outcome {}
 
     /** @param continueAfter if peers may still have the key, the position for the next command; otherwise empty */
     record ReactionCleared(String continueAfter) implements Outcome {}

@@ -191,7 +191,19 @@ public enum Rejection {
     /** A back end's rights in a managed group come from its grant, so it cannot hand them over. */
     GRANT_NOT_TRANSFERABLE(114),
     /** An operator's request names no user of a JWT issuer. */
-    NOT_A_USER(115);
+    NOT_A_USER(115),
+    EDIT_OF_IMPORTED(116),
+    /** The time in which the caller's issuer permits an edit has passed. */
+    EDIT_WINDOW_CLOSED(117),
+    RETRACT_WINDOW_CLOSED(118),
+    /** The caller's issuer permits only the keys in its list as a reaction. */
+    REACTION_NOT_LISTED(119),
+    /** An import names a group that has had a member. */
+    IMPORT_AFTER_MEMBER(120),
+    /** An import names a group that does not share its history. */
+    IMPORT_WITHOUT_SHARING(121),
+    /** The sender of an imported message is neither the issuer's user nor its back end, or is erased. */
+    IMPORT_OF_STRANGER(122);
 
     private final int number;
 

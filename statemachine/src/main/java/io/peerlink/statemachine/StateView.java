@@ -192,6 +192,8 @@ public interface StateView {
 
     GroupView groups();
 
+    FeedView feed();
+
     /** @param isolated the issuers with a boundary around their users */
     IsolationView isolation(Set<String> isolated);
 
@@ -311,6 +313,8 @@ public interface StateView {
      * @param bodies one per message; never empty
      * @param metadata a serialized {@code MessageMetadata} that the messages share; empty if they have none
      * @param withheld the bodies and the content type are empty, because the messages were edited after the viewer left the group
+     * @param imported the time is then the original one
+     * @param version the highest version that an edit has named
      */
     record MessagesView(
             String conversation,
@@ -323,7 +327,9 @@ public interface StateView {
             ByteString metadata,
             boolean retracted,
             long editedAtMs,
-            boolean withheld) {
+            boolean withheld,
+            boolean imported,
+            long version) {
 
         /** Messages that are neither retracted nor edited. */
         public MessagesView(
@@ -346,7 +352,9 @@ public interface StateView {
                     metadata,
                     false,
                     0,
-                    false);
+                    false,
+                    false,
+                    0);
         }
 
         /** Messages without metadata. */
@@ -374,7 +382,9 @@ public interface StateView {
                     metadata,
                     retracted,
                     editedAtMs,
-                    true);
+                    true,
+                    imported,
+                    0);
         }
 
         /** Returns the total size of the bodies. */

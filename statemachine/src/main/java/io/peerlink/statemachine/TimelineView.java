@@ -23,6 +23,12 @@ public interface TimelineView {
     /** @param after {@link OwnReactions#position} of the previous page's last entry; empty for the first page */
     List<OwnReactions> reactionsOf(String peer, ByteString after, int entriesMax);
 
+    /** Returns the peer's imported messages in a group above a sequence, even if it cannot read the group. The scan is bounded. */
+    ImportPage importsOf(String peer, String group, long afterSequence, int messagesMax);
+
+    /** @param nextAfter the sequence after which the next page starts; 0 on the last page */
+    record ImportPage(List<StateView.MessagesView> messages, long nextAfter) {}
+
     /**
      * @param after if present, the page starts after this sequence instead of ending at the newest message
      * @param before 0 for no bound

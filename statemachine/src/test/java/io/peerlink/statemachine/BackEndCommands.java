@@ -1,5 +1,6 @@
 package io.peerlink.statemachine;
 
+import com.google.protobuf.ByteString;
 import io.peerlink.log.v1.AssignPeer;
 import io.peerlink.log.v1.BackEndCommand;
 import io.peerlink.log.v1.Command;
@@ -67,6 +68,26 @@ final class BackEndCommands {
                 .setGroup(group.getGroup())
                 .setMembershipsMax(1)
                 .setManagedMembershipsMax(groupsMax);
+        return build(backEnd, issuer, command);
+    }
+
+    static Command putSharedGroup(String backEnd, String issuer, String group, String... members) {
+        return putGroup(
+                backEnd, issuer, CreateGroup.newBuilder().setGroup(group).setSharedHistory(true), 0, members);
+    }
+
+    static BackEndCommand.Imported imported(String sender, long sentAtMs, String body) {
+        return BackEndCommand.Imported.newBuilder()
+                .setSender(sender)
+                .setSentAtMs(sentAtMs)
+                .setBody(ByteString.copyFromUtf8(body))
+                .build();
+    }
+
+    static Command importMessages(
+            String backEnd, String issuer, String group, long after, BackEndCommand.Imported... messages) {
+        BackEndCommand.Builder command = BackEndCommand.newBuilder();
+        command.getImportMessagesBuilder().setGroup(group).setAfter(after).addAllMessages(List.of(messages));
         return build(backEnd, issuer, command);
     }
 

@@ -21,6 +21,12 @@ final class ChatCommands {
                                 .setWindowMs(WINDOW_MS)));
     }
 
+    static Command edit(String peer, String conversation, long sequence, String body, long version) {
+        Command.Builder command = edit(peer, conversation, sequence, body).toBuilder();
+        command.getChatCommandBuilder().getEditBuilder().setVersion(version);
+        return command.build();
+    }
+
     static Command react(String peer, String conversation, long sequence, String key) {
         return build(
                 peer,

@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 /**
  * The state for {@link InteractionTest}. The sender alice uses a token, bob receives and works, and carol owns the groups. The group "team" and
  * the queue "jobs" hold messages. The group "plan" holds none, so its name can be freed. alice, bob and the suspended dave are
- * users of the issuer "shop", whose back end api manages the group "order".
+ * users of the issuer "shop", whose back end api manages the groups "order" and "past".
  */
 final class InteractionFixture {
     private static final long TOKEN_MS = 10_000;
@@ -99,6 +99,10 @@ final class InteractionFixture {
         /** The back end's role in it. */
         MANAGER,
         SUSPENSION,
+        /** alice's, in the group "past". */
+        IMPORTED_MESSAGE,
+        /** The groups that the feed lists after a cursor from before the event. */
+        FEED_CURSOR,
         /** The state once the schedule is due, as for the next two. */
         SCHEDULE,
         GROUP_SCHEDULE,
@@ -111,6 +115,7 @@ final class InteractionFixture {
     }
 
     private final Scenario scenario;
+    private final FeedView.Position cursor;
     private String storedText = "";
     private final List<Effect> effects = new ArrayList<>();
 
@@ -159,6 +164,12 @@ final class InteractionFixture {
                 BackEndCommands.suspend("api", "shop", "dave", true),
                 scenario.next("api", send("order", "shipped", FOREVER_MS), later("order")),
                 TokenCommands.submit(token, send("order", "pending", TTL_MS)));
+        apply(
+                BackEndCommands.putSharedGroup("api", "shop", "past"),
+                BackEndCommands.importMessages(
+                        "api", "shop", "past", 0, BackEndCommands.imported("alice", 1, "historic")),
+                BackEndCommands.putGroup("api", "shop", "past", "alice", "bob"));
+        cursor = scenario.view().feed().now("shop");
     }
 
     Map<Subject, String> resultsAfter(Event event) {
@@ -211,7 +222,12 @@ final class InteractionFixture {
                 Stream.concat(
                         withdrawals(false),
                         Stream.of(1, 2, 3).map(id -> OutboxCommands.cancelSchedule("alice", "", id)));
-            case RETRACTED -> Stream.concat(withdrawals(true), Stream.of(OutboxCommands.retract("carol", "team", 1)));
+            case RETRACTED ->
+                Stream.concat(
+                        withdrawals(true),
+                        Stream.of(
+                                OutboxCommands.retract("carol", "team", 1),
+                                OutboxCommands.retract("alice", "past", 1)));
             case TRIMMED -> {
                 scenario.sweep(0);
                 assertThat(scenario.history("bob", "team")).containsExactly("pending");
@@ -259,6 +275,17 @@ final class InteractionFixture {
             case MANAGED_GROUP -> managedGroup();
             case MANAGED_MESSAGE -> stateAtBob("order");
             case BACK_END_MESSAGE -> stored("shipped");
+            case IMPORTED_MESSAGE ->
+                storedText.contains("historic")
+                                && view.history("api", "past", 0, 1).isEmpty()
+                        ? "hidden"
+                        : stored("historic");
+            case FEED_CURSOR ->
+                view.feed().read("shop", cursor, 10).orElseThrow().entries().stream()
+                        .map(FeedView.Entry::group)
+                        .sorted()
+                        .reduce((first, second) -> first + "," + second)
+                        .orElse("none");
             case SUSPENSION -> view.jwtOwner("dave").orElseThrow().suspended() ? "holds" : GONE;
             case BACK_END_SCHEDULE ->
                 view.schedules()
@@ -428,7 +455,8 @@ final class InteractionFixture {
     }
 
     private Stream<Command> inAllGroups(String peer, String inManagedGroup, Function<String, Request> request) {
-        return Stream.of(inGroups(peer, request), scenario.next(inManagedGroup, request.apply("order")));
+        return Stream.of(
+                inGroups(peer, request), scenario.next(inManagedGroup, request.apply("order"), request.apply("past")));
     }
 
     private void tick() {

@@ -110,34 +110,34 @@ final class InteractionTest {
             """;
 
     private static final String APPLICATION = """
-            event                MANAGED_GROUP  MANAGED_MESSAGE  BACK_END_MESSAGE  BACK_END_SCHEDULE  MANAGER  SUSPENSION
-            NONE                 2/0            SENT             stored            SENT               OWNER    holds
-            TOKEN_ROTATED        =              =                =                 =                  =        =
-            TOKEN_EXPIRED        =              =                =                 =                  =        =
-            TOKEN_COMPROMISED    =              =                =                 =                  =        =
-            TOKEN_REVOKED        =              =                =                 =                  =        =
-            NAME_LOCKED          =              =                =                 =                  =        =
-            NAME_ASSIGNED        =              =                =                 =                  =        =
-            NAME_FREED           =              =                =                 =                  =        =
-            SENDER_LEAVES        1/0            =                =                 =                  =        =
-            SENDER_BANNED        1/0            =                =                 =                  =        =
-            RECIPIENT_LEAVES     1/0            LEFT             =                 =                  =        =
-            RECIPIENT_BANNED     1/0            LEFT             =                 =                  =        =
-            SENDER_BLOCKED       =              =                =                 =                  =        =
-            GROUP_DELETED        gone           =                =                 FAILED             gone     =
-            HISTORY_DELETED      gone           CANCELLED        =                 FAILED             gone     =
-            CANCELLED            =              CANCELLED        =                 =                  =        =
-            RETRACTED            =              CANCELLED        =                 =                  =        =
-            EXPIRED              =              EXPIRED          =                 =                  =        =
-            TRIMMED              =              =                =                 =                  =        =
-            QUEUE_PURGED         =              =                =                 =                  =        =
-            SENDER_ERASED        1/0            CANCELLED        =                 =                  =        =
-            RECIPIENT_ERASED     1/0            FAILED           =                 =                  =        =
-            SENDER_SUSPENDED     =              =                =                 =                  =        =
-            SENDER_RESTORED      =              =                =                 =                  =        =
-            RECIPIENT_SUSPENDED  =              =                =                 =                  =        =
-            GRANT_ENDED          =              =                =                 FAILED             gone     =
-            BACK_END_ERASED      =              =                gone              gone               gone     =
+            event                MANAGED_GROUP  MANAGED_MESSAGE  BACK_END_MESSAGE  BACK_END_SCHEDULE  MANAGER  SUSPENSION  IMPORTED_MESSAGE  FEED_CURSOR
+            NONE                 2/0            SENT             stored            SENT               OWNER    holds       stored            none
+            TOKEN_ROTATED        =              =                =                 =                  =        =           =                 =
+            TOKEN_EXPIRED        =              =                =                 =                  =        =           =                 =
+            TOKEN_COMPROMISED    =              =                =                 =                  =        =           =                 =
+            TOKEN_REVOKED        =              =                =                 =                  =        =           =                 =
+            NAME_LOCKED          =              =                =                 =                  =        =           =                 =
+            NAME_ASSIGNED        =              =                =                 =                  =        =           =                 =
+            NAME_FREED           =              =                =                 =                  =        =           =                 =
+            SENDER_LEAVES        1/0            =                =                 =                  =        =           =                 order,past
+            SENDER_BANNED        1/0            =                =                 =                  =        =           =                 order,past
+            RECIPIENT_LEAVES     1/0            LEFT             =                 =                  =        =           =                 order,past
+            RECIPIENT_BANNED     1/0            LEFT             =                 =                  =        =           =                 order,past
+            SENDER_BLOCKED       =              =                =                 =                  =        =           =                 =
+            GROUP_DELETED        gone           =                =                 FAILED             gone     =           =                 order,past
+            HISTORY_DELETED      gone           CANCELLED        =                 FAILED             gone     =           hidden            order,past
+            CANCELLED            =              CANCELLED        =                 =                  =        =           =                 order
+            RETRACTED            =              CANCELLED        =                 =                  =        =           gone              order,past
+            EXPIRED              =              EXPIRED          =                 =                  =        =           =                 =
+            TRIMMED              =              =                =                 =                  =        =           gone              =
+            QUEUE_PURGED         =              =                =                 =                  =        =           =                 =
+            SENDER_ERASED        1/0            CANCELLED        =                 =                  =        =           gone              order,past
+            RECIPIENT_ERASED     1/0            FAILED           =                 =                  =        =           =                 order,past
+            SENDER_SUSPENDED     =              =                =                 =                  =        =           =                 =
+            SENDER_RESTORED      =              =                =                 =                  =        =           =                 =
+            RECIPIENT_SUSPENDED  =              =                =                 =                  =        =           =                 =
+            GRANT_ENDED          =              =                =                 FAILED             gone     =           hidden            =
+            BACK_END_ERASED      =              =                gone              gone               gone     =           hidden            order
             """;
 
     @ParameterizedTest

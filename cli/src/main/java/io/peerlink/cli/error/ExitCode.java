@@ -45,6 +45,8 @@ public enum ExitCode {
                     ALREADY_SENT,
                     REVISION_EXPIRED,
                     NOT_EDITABLE,
+                    IMPORT_MISMATCH,
+                    NOT_IMPORTABLE,
                     TOO_MANY_REACTIONS,
                     IDEMPOTENCY_CONFLICT,
                     GROUP_EXISTS,

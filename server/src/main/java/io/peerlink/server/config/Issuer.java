@@ -7,6 +7,7 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.PublicKey;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -57,8 +58,23 @@ public record Issuer(
      * @param sendsPerMinute 0 for no limit
      * @param fixedProfiles whether only the back end changes profiles
      */
-    public record UserRules(int sendsPerMinute, boolean isolated, boolean fixedProfiles, boolean emojiReactions) {
-        public static final UserRules NONE = new UserRules(0, false, false, false);
+    public record UserRules(
+            int sendsPerMinute, boolean isolated, boolean fixedProfiles, boolean emojiReactions, ChangeRules changes) {
+        public static final UserRules NONE = new UserRules(0, false, false, false, ChangeRules.NONE);
+    }
+
+    /**
+     * The restrictions on how users change stored messages.
+     *
+     * @param editWindow empty for no limit, as is the next
+     * @param reactions the only permitted keys; empty for no list
+     */
+    public record ChangeRules(Optional<Duration> editWindow, Optional<Duration> retractWindow, List<String> reactions) {
+        public static final ChangeRules NONE = new ChangeRules(Optional.empty(), Optional.empty(), List.of());
+
+        public ChangeRules {
+            reactions = List.copyOf(reactions);
+        }
     }
 
     public Issuer {

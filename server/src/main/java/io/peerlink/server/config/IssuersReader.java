@@ -1,7 +1,10 @@
 package io.peerlink.server.config;
 
 import com.typesafe.config.Config;
+import com.typesafe.config.ConfigValueType;
 import io.peerlink.protocol.v1.TokenScope;
+import io.peerlink.text.Durations;
+import io.peerlink.text.KeyText;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.nio.file.InvalidPathException;
@@ -10,6 +13,7 @@ import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
 import java.security.PublicKey;
 import java.security.spec.X509EncodedKeySpec;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
@@ -38,8 +42,13 @@ final class IssuersReader {
             "sends-per-minute",
             "profiles",
             "reactions",
+            "edit-window",
+            "retract-window",
             "isolated");
     private static final int SENDS_PER_MINUTE_MAX = 1_000_000;
+    /** The leader writes the list into every log entry. */
+    private static final int REACTIONS_MAX = 50;
+
     private static final List<TokenScope> ALL_SCOPES =
             List.of(TokenScope.SCOPE_SEND, TokenScope.SCOPE_RECEIVE, TokenScope.SCOPE_MANAGE);
     private static final Pattern LOOPBACK = Pattern.compile("localhost|127(\\.[0-9]{1,3}){3}|\\[::1]");
@@ -88,11 +97,15 @@ final class IssuersReader {
         String scopeClaim = entry.hasPath("scope-claim") ? entry.getString("scope-claim") : "scope";
         List<TokenScope> scopes = entry.hasPath("scopes") ? scopes() : ALL_SCOPES;
         boolean confined = isRestricted("direct-messages", "anyone", "back-end");
+        boolean listsReactions =
+                entry.hasPath("reactions") && entry.getValue("reactions").valueType() == ConfigValueType.LIST;
         Issuer.UserRules rules = new Issuer.UserRules(
                 sendsPerMinute(),
                 entry.hasPath("isolated") && StrictValues.flag(entry, "isolated"),
                 isRestricted("profiles", "user", "back-end"),
-                isRestricted("reactions", "any", "emoji"));
+                !listsReactions && isRestricted("reactions", "any", "emoji"),
+                new Issuer.ChangeRules(
+                        window("edit-window"), window("retract-window"), listsReactions ? reactions() : List.of()));
         return keys(algorithms)
                 .map(keys -> new Issuer(
                         name,
@@ -116,6 +129,29 @@ final class IssuersReader {
             problem(key + " \"" + value + "\" must be " + byDefault + " or " + restricted);
         }
         return value.equals(restricted);
+    }
+
+    private Optional<Duration> window(String key) {
+        if (!entry.hasPath(key)) {
+            return Optional.empty();
+        }
+        Optional<Duration> window = Durations.parse(entry.getString(key));
+        if (window.isEmpty()) {
+            problem(key + " \"" + entry.getString(key) + "\" must be 0 or a duration with a unit, such as 15m");
+        }
+        return window;
+    }
+
+    private List<String> reactions() {
+        List<String> keys = nonEmptyList("reactions");
+        if (keys.size() > REACTIONS_MAX) {
+            problem("reactions has more than " + REACTIONS_MAX + " keys");
+        }
+        keys.stream()
+                .filter(key -> !KeyText.isValid(key))
+                .forEach(key -> problem("reaction \"" + key
+                        + "\" must be 1 to 64 bytes of UTF-8 without spaces or control characters"));
+        return keys.stream().map(KeyText::normalize).distinct().toList();
     }
 
     private Issuer.DeriveNames deriveNames() {

@@ -71,10 +71,15 @@ public final class Dispatcher implements AutoCloseable {
         return conversation + "/" + sequence;
     }
 
+    /** Returns the {@link #watch} subject for an issuer's feed. It cannot collide with a peer's name. */
+    public static String feedOf(String issuer) {
+        return "~feed " + issuer;
+    }
+
     /**
      * Runs a non-blocking task on a pump thread whenever the subject changes, until {@link #unwatch}.
      *
-     * @param subject a peer's name for its inbox, or {@link #answerTo}
+     * @param subject a peer's name for its inbox, {@link #answerTo} or {@link #feedOf}
      */
     public void watch(String subject, Runnable task) {
         watchers.compute(subject, (name, tasks) -> {
@@ -127,6 +132,8 @@ public final class Dispatcher implements AutoCloseable {
     private void wakeWaiters(Effect effect) {
         if (effect instanceof Effect.InboxAppended appended) {
             watchers.getOrDefault(appended.peer(), Set.of()).forEach(Runnable::run);
+        } else if (effect instanceof Effect.FeedChanged feed) {
+            watchers.getOrDefault(feedOf(feed.issuer()), Set.of()).forEach(Runnable::run);
         } else if (effect instanceof Effect.RequestsAnswered answered && !watchers.isEmpty()) {
             for (long sequence = answered.first(); sequence <= answered.last(); sequence++) {
                 watchers.getOrDefault(answerTo(answered.conversation(), sequence), Set.of())

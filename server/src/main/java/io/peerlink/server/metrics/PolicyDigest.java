@@ -81,13 +81,23 @@ final class PolicyDigest {
                 .filter(issuer -> !issuer.rules().equals(Issuer.UserRules.NONE)
                         || issuer.deriveNames() == Issuer.DeriveNames.ALWAYS)
                 .sorted(Comparator.comparing(Issuer::name))
-                .forEach(issuer -> values.addAll(List.of(
-                        issuer.name(),
-                        issuer.deriveNames(),
-                        issuer.rules().sendsPerMinute(),
-                        issuer.rules().isolated(),
-                        issuer.rules().fixedProfiles(),
-                        issuer.rules().emojiReactions())));
+                .forEach(issuer -> {
+                    Issuer.UserRules rules = issuer.rules();
+                    values.addAll(List.of(
+                            issuer.name(),
+                            issuer.deriveNames(),
+                            rules.sendsPerMinute(),
+                            rules.isolated(),
+                            rules.fixedProfiles(),
+                            rules.emojiReactions()));
+                    Issuer.ChangeRules changes = rules.changes();
+                    if (!changes.equals(Issuer.ChangeRules.NONE)) {
+                        values.addAll(List.of(
+                                changes.editWindow(),
+                                changes.retractWindow(),
+                                changes.reactions().stream().sorted().toList()));
+                    }
+                });
         return values;
     }
 

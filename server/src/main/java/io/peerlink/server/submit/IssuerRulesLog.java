@@ -5,6 +5,7 @@ import io.peerlink.log.v1.IssuerRules;
 import io.peerlink.server.config.Issuer;
 import io.peerlink.server.raft.CommandLog;
 import io.peerlink.statemachine.Formats;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
@@ -21,14 +22,21 @@ public final class IssuerRulesLog implements CommandLog {
         this.log = log;
         this.rules = issuers.stream()
                 .filter(issuer -> !issuer.rules().equals(Issuer.UserRules.NONE))
-                .map(issuer -> IssuerRules.newBuilder()
-                        .setIssuer(issuer.name())
-                        .setSendsPerMinute(issuer.rules().sendsPerMinute())
-                        .setIsolated(issuer.rules().isolated())
-                        .setFixedProfiles(issuer.rules().fixedProfiles())
-                        .setEmojiReactions(issuer.rules().emojiReactions())
-                        .build())
+                .map(issuer -> logged(issuer.name(), issuer.rules()))
                 .toList();
+    }
+
+    private static IssuerRules logged(String issuer, Issuer.UserRules rules) {
+        IssuerRules.Builder logged = IssuerRules.newBuilder()
+                .setIssuer(issuer)
+                .setSendsPerMinute(rules.sendsPerMinute())
+                .setIsolated(rules.isolated())
+                .setFixedProfiles(rules.fixedProfiles())
+                .setEmojiReactions(rules.emojiReactions())
+                .addAllReactions(rules.changes().reactions());
+        rules.changes().editWindow().map(Duration::toMillis).ifPresent(logged::setEditWindowMs);
+        rules.changes().retractWindow().map(Duration::toMillis).ifPresent(logged::setRetractWindowMs);
+        return logged.build();
     }
 
     @Override

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.GeneralSecurityException;
 import java.security.KeyPairGenerator;
+import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
@@ -40,6 +41,16 @@ final class IssuersReaderTest {
     }
 
     @Test
+    void readsTheWindowsAndTheListOfReactions() throws IOException {
+        Issuer issuer = load(BASE + JWKS + ", edit-window = 15m, retract-window = 0, reactions = [\"👍\", \"+1\"]")
+                .get(0);
+
+        assertThat(issuer.rules().changes())
+                .isEqualTo(new Issuer.ChangeRules(
+                        Optional.of(Duration.ofMinutes(15)), Optional.of(Duration.ZERO), List.of("👍", "+1")));
+    }
+
+    @Test
     void refusesIncompleteOrUnsafeEntries() throws Exception {
         refused("name = shop, iss = shop, " + JWKS, "audience");
         refused(BASE + JWKS + ", iss = \"\"", "iss must not be empty");
@@ -51,6 +62,10 @@ final class IssuersReaderTest {
         refused(BASE + JWKS + ", sends-per-minute = 0.5", "not a whole number");
         refused(BASE + JWKS + ", profiles = backend", "profiles \"backend\" must be user or back-end");
         refused(BASE + JWKS + ", reactions = emojis", "reactions \"emojis\" must be any or emoji");
+        refused(BASE + JWKS + ", reactions = []", "reactions must not be empty");
+        refused(BASE + JWKS + ", reactions = [\"a b\"]", "reaction \"a b\" must be");
+        refused(BASE + JWKS + ", edit-window = 15", "edit-window \"15\" must be 0 or a duration with a unit");
+        refused(BASE + JWKS + ", retract-window = -1m", "retract-window \"-1m\" must be");
         refused(BASE + JWKS + ", isolated = maybe", "isolated");
         refused(BASE + JWKS + ", derive-names = never", "must be true, false or always");
         refused(BASE + JWKS + ", secret = hunter2", "unknown key secret");

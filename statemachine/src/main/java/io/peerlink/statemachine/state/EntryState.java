@@ -29,6 +29,7 @@ public final class EntryState {
     private final Messages messages;
     private final Sessions sessions;
     private final Groups groups;
+    private final Feed feed;
     private final Peers peers;
     private final Invites invites;
     private final UserRules userRules;
@@ -97,13 +98,14 @@ public final class EntryState {
         this.queues = new Queues(transaction, entry.reached(Formats.APPLICATIONS));
         this.replies = new Replies(transaction, taskQueue, clockMs);
         this.sessions = new Sessions(transaction, taskQueue, memory.sharedInboxes());
-        this.groups = new Groups(transaction, entry, memory.members(), inboxes, clockMs);
+        this.feed = new Feed(transaction, entry, messages);
+        this.groups = new Groups(transaction, entry, memory.members(), inboxes, feed, clockMs);
         this.tokens = new Tokens(transaction, clockMs);
         this.webhooks = new Webhooks(transaction, entry.position().index());
         this.peers = new Peers(transaction, entry, tokens, webhooks, clockMs);
         this.schedules = new Schedules(transaction, peers, queues, taskQueue, clockMs);
         this.invites = new Invites(transaction, clockMs);
-        this.userRules = new UserRules(transaction, entry.issuers(), clockMs);
+        this.userRules = new UserRules(transaction, entry, clockMs);
     }
 
     public Transaction transaction() {
@@ -132,6 +134,10 @@ public final class EntryState {
 
     public Groups groups() {
         return groups;
+    }
+
+    public Feed feed() {
+        return feed;
     }
 
     public Peers peers() {
@@ -230,6 +236,7 @@ public final class EntryState {
         effects.addAll(jobs);
         effects.addAll(reported);
         effects.addAll(groups.effects());
+        feed.addEffects(effects);
         effects.addAll(replies.effects());
         effects.addAll(webhooks.effects());
         effects.addAll(hashes.takeComparisons());

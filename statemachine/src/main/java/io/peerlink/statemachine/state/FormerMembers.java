@@ -39,9 +39,9 @@ public final class FormerMembers {
         add(transaction, group, peer, membership, couldSend, false);
     }
 
-    /** Records the messages of a back end that is not a member, so that its export and its erasure find them. */
-    public static void addSender(Transaction transaction, String group, String backEnd, Interval messages) {
-        add(transaction, group, backEnd, messages, true, true);
+    /** Records the messages of a sender that is not a member, so that its export and its erasure find them. */
+    public static void addSender(Transaction transaction, String group, String sender, Interval messages) {
+        add(transaction, group, sender, messages, true, true);
     }
 
     private static void add(

@@ -38,16 +38,24 @@ public final class Groups {
     private final EntryState.Entry entry;
     private final MemberCache cache;
     private final Inboxes inboxes;
+    private final Feed feed;
     private final long clockMs;
     private final ManagedGroups managed;
     private final List<Effect> effects = new ArrayList<>();
     private long changes;
 
-    Groups(Transaction transaction, EntryState.Entry entry, MemberCache cache, Inboxes inboxes, long clockMs) {
+    Groups(
+            Transaction transaction,
+            EntryState.Entry entry,
+            MemberCache cache,
+            Inboxes inboxes,
+            Feed feed,
+            long clockMs) {
         this.transaction = transaction;
         this.entry = entry;
         this.cache = cache;
         this.inboxes = inboxes;
+        this.feed = feed;
         this.clockMs = clockMs;
         this.managed = new ManagedGroups(transaction, entry.position().index(), inboxes, clockMs);
     }
@@ -91,6 +99,7 @@ public final class Groups {
                         .setIssuer(issuer)
                         .setManagedBy(issuer));
         managed.created(issuer, group);
+        feed.created(issuer, group);
     }
 
     private void create(NameKind kind, String group, GroupRecord.Builder record) {
@@ -149,7 +158,12 @@ public final class Groups {
         reportMember(group, peer);
         GroupRecord.Builder record = existing(group);
         record.setMemberCount(record.getMemberCount() + 1).setOwnerCount(record.getOwnerCount() + owners(member));
-        changed(group, record);
+        changed(group, record.clearImporting());
+    }
+
+    /** Records that a group which has never had a member imports messages. The first member ends that. */
+    public void startImport(String group) {
+        store(group, existing(group).setImporting(true));
     }
 
     public void setRole(String group, String peer, MemberRecord member, Role role) {
@@ -288,6 +302,7 @@ public final class Groups {
         setPublic(group, false);
         if (isManaged(group)) {
             managed.deleted(existing(group).getManagedBy(), group);
+            feed.settingsChanged(existing(group).getManagedBy(), group);
         }
         if (entry.reached(Formats.VERSION_0_5)) {
             forgetTitle(group);
@@ -304,6 +319,7 @@ public final class Groups {
         }
         setRetention(group, record, 1);
         store(group, record.setHistoryDeleted(true));
+        feed.messagesChanged(group);
         leaveShortPassIfFinished(group, lastSequence);
         return true;
     }
@@ -506,6 +522,7 @@ public final class Groups {
 
     private void changed(String group, GroupRecord.Builder record) {
         changes++;
+        feed.settingsChanged(record.getManagedBy(), group);
         store(group, record);
     }
 

@@ -1,6 +1,7 @@
 package io.peerlink.statemachine.state;
 
 import com.google.protobuf.ByteString;
+import io.peerlink.log.v1.BackEndCommand;
 import io.peerlink.log.v1.SendMessage;
 import io.peerlink.state.v1.ConversationRecord;
 import io.peerlink.state.v1.MessageRun;
@@ -31,6 +32,8 @@ public final class OpenConversation {
     private long firstSequence;
     private long forgottenBelow;
     private long rewrites;
+    private long feedIndex;
+    private long settingsIndex;
     private boolean changed;
     private final ConversationActivity activity;
     private boolean holdsJobs;
@@ -50,6 +53,8 @@ public final class OpenConversation {
         this.conversation = conversation;
         this.entry = entry;
         this.rewrites = stored.getRewrites();
+        this.feedIndex = stored.getFeedIndex();
+        this.settingsIndex = stored.getSettingsIndex();
         this.clockMs = clockMs;
         this.lastSequence = stored.getLastSequence();
         this.firstSequence = Math.max(1, stored.getFirstSequence());
@@ -94,9 +99,24 @@ public final class OpenConversation {
         changed = true;
     }
 
+    /** Returns the log index of a managed group's row in the feed, or 0. */
+    long feedIndex() {
+        return feedIndex;
+    }
+
+    void movedInFeed() {
+        feedIndex = entry.position().index();
+        changed = true;
+    }
+
+    void settingsChanged() {
+        settingsIndex = entry.position().index();
+        changed = true;
+    }
+
     /** Replaces the body of a stored message. Returns false, and changes nothing, if its run would grow too large. */
-    public boolean edit(Transaction transaction, StoredMessage message, ByteString body, String contentType) {
-        MessageRun edited = message.run().edited(message.offset(), body, contentType, clockMs);
+    public boolean edit(Transaction transaction, StoredMessage message, StoredRun.Content content) {
+        MessageRun edited = message.run().edited(message.offset(), content);
         if (edited.getSerializedSize()
                 > Math.max(EDITED_RUN_BYTES_MAX, message.run().bytes())) {
             return false;
@@ -177,6 +197,32 @@ public final class OpenConversation {
         return first;
     }
 
+    /** Writes imported messages as one run. They have no recipients, so the run needs no task for their expiry. */
+    public void appendImported(Transaction transaction, TaskQueue taskQueue, List<BackEndCommand.Imported> messages) {
+        seal(transaction, taskQueue);
+        MessageRun.Builder imported = MessageRun.newBuilder()
+                .setSentAtMs(clockMs)
+                .setTerm(entry.position().term())
+                .setIndex(entry.position().index());
+        long first = lastSequence + 1;
+        for (BackEndCommand.Imported message : messages) {
+            activity.appended(message.getSender(), ++lastSequence, clockMs);
+            imported.addSpansBuilder()
+                    .setSender(senderIndex(imported, message.getSender()))
+                    .setExpiresAtMs(Math.max(clockMs, message.getSentAtMs()))
+                    .setImportedSentAtMs(message.getSentAtMs())
+                    .setNoReceipts(true)
+                    .setRetracted(message.getRetracted())
+                    .setContentType(message.getContentType())
+                    .setMetadata(message.getMetadata())
+                    .addBodies(message.getBody());
+        }
+        transaction.put(Tables.MESSAGES, KeyCodec.numbered(conversation, first), imported.build());
+        forgetSenders();
+        activity.listedByMembers();
+        changed = true;
+    }
+
     /** Records that a message of the open run has an idempotency key. */
     public void markKeyed(long sequence) {
         if (run != null && sequence >= runFirst) {
@@ -198,8 +244,12 @@ public final class OpenConversation {
         }
         run = null;
         span = null;
-        senders.clear();
         expiries.clear();
+        forgetSenders();
+    }
+
+    private void forgetSenders() {
+        senders.clear();
         lastSender = "";
         lastSenderIndex = -1;
     }
@@ -211,6 +261,8 @@ public final class OpenConversation {
                     .setLastSequence(lastSequence)
                     .setFirstSequence(firstSequence)
                     .setRewrites(rewrites)
+                    .setFeedIndex(feedIndex)
+                    .setSettingsIndex(settingsIndex)
                     .setForgottenBelow(forgottenBelow < firstSequence ? forgottenBelow : 0);
             activity.store(transaction, inboxes, entry, record);
             transaction.put(Tables.CONVERSATIONS, KeyCodec.name(conversation), record.build());

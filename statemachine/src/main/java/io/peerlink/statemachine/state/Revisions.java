@@ -67,6 +67,7 @@ public final class Revisions {
                         .setRevision(record.getRevision())
                         .build());
         store(record);
+        state.feed().messagesChanged(conversation);
         state.report(new Effect.MessagesChanged(conversation, sequence, sequence));
     }
 
@@ -84,6 +85,7 @@ public final class Revisions {
         if (isRecording()) {
             requireReload();
             cleanLater(range);
+            state.feed().messagesChanged(conversation);
             state.report(new Effect.MessagesChanged(conversation, range.first(), range.last()));
         }
     }

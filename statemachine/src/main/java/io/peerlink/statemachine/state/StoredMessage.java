@@ -14,6 +14,18 @@ public record StoredMessage(long sequence, long first, StoredRun run) {
         return run.isRetracted(offset());
     }
 
+    public boolean isImported() {
+        return run.isImported(offset());
+    }
+
+    public long editedAtMs() {
+        return run.editedAtMs(offset());
+    }
+
+    public long version() {
+        return run.version(offset());
+    }
+
     /** Returns the cost of reading the run: one unit, and one more for each KiB. */
     public int cost() {
         return 1 + run.bytes() / 1_024;

@@ -45,8 +45,18 @@ public final class StoredRun {
         return row.getSerializedSize();
     }
 
+    /** Returns when the routers stored the run. Retention counts from this time, even for imported messages. */
     public long sentAtMs() {
         return row.getSentAtMs();
+    }
+
+    /** Returns the time that a message shows, which for an imported one is its original time. */
+    public long shownSentAtMs(int offset) {
+        return isImported(offset) ? row.getSpans(spanAt(offset)).getImportedSentAtMs() : row.getSentAtMs();
+    }
+
+    public boolean isImported(int offset) {
+        return row.getSpans(spanAt(offset)).getImportedSentAtMs() != 0;
     }
 
     /** Returns the position of the log entry that contained the messages, or {@code NONE} if it was not recorded. */
@@ -148,6 +158,7 @@ public final class StoredRun {
                         .setRetracted(true)
                         .clearContentType()
                         .clearEditedAtMs()
+                        .clearEditVersion()
                         .clearMetadata()
                         .clearBodies()
                         .addAllBodies(Collections.nCopies(from - start, ByteString.EMPTY)));
@@ -162,8 +173,16 @@ public final class StoredRun {
         return row.getSpans(spanAt(offset)).getEditedAtMs();
     }
 
+    /** Returns 0 if no edit had a version. */
+    public long version(int offset) {
+        return row.getSpans(spanAt(offset)).getEditVersion();
+    }
+
+    /** The fields of a message that an edit replaces. */
+    public record Content(ByteString body, String contentType, long editedAtMs, long version) {}
+
     /** Returns the row with another body for one message. */
-    MessageRun edited(int offset, ByteString body, String contentType, long atMs) {
+    MessageRun edited(int offset, Content content) {
         int index = spanAt(offset);
         StoredSpan span = row.getSpans(index);
         int within = offset - (ends[index] - span.getBodiesCount());
@@ -172,9 +191,10 @@ public final class StoredRun {
         addPart(changed, span, 0, within);
         changed.addSpans(span.toBuilder()
                 .clearBodies()
-                .addBodies(body)
-                .setContentType(contentType)
-                .setEditedAtMs(atMs));
+                .addBodies(content.body())
+                .setContentType(content.contentType())
+                .setEditedAtMs(content.editedAtMs())
+                .setEditVersion(content.version()));
         addPart(changed, span, within + 1, span.getBodiesCount());
         return changed.addAllSpans(row.getSpansList().subList(index + 1, ends.length))
                 .build();

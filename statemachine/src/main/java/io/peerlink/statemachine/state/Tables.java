@@ -138,6 +138,8 @@ public final class Tables {
     public static final Table<Empty> PUBLIC_GROUPS = new Table<>(ColumnFamily.PUBLIC_GROUPS, Empty.parser());
     public static final Table<Empty> ENDED_LEASES = new Table<>(ColumnFamily.ENDED_LEASES, Empty.parser());
 
+    public static final Table<Empty> FEED = new Table<>(ColumnFamily.FEED, Empty.parser());
+
     private static final byte[] APPLIED_KEY = KeyCodec.name("applied");
 
     private Tables() {}

@@ -2,6 +2,7 @@ package io.peerlink.statemachine.state;
 
 import io.peerlink.log.v1.IssuerRules;
 import io.peerlink.state.v1.PeerRecord;
+import io.peerlink.statemachine.Formats;
 import io.peerlink.statemachine.store.KeyCodec;
 import io.peerlink.statemachine.store.Transaction;
 import java.util.List;
@@ -19,12 +20,14 @@ public final class UserRules {
 
     private final Transaction transaction;
     private final List<IssuerRules> issuers;
+    private final boolean hasWindowsAndLists;
     private final long clockUs;
     private final Isolation isolation;
 
-    UserRules(Transaction transaction, List<IssuerRules> issuers, long clockMs) {
+    UserRules(Transaction transaction, EntryState.Entry entry, long clockMs) {
         this.transaction = transaction;
-        this.issuers = issuers;
+        this.issuers = entry.issuers();
+        this.hasWindowsAndLists = entry.reached(Formats.VERSION_0_6);
         this.clockUs = clockMs * 1_000;
         this.isolation = new Isolation(
                 transaction,
@@ -49,6 +52,28 @@ public final class UserRules {
             }
         }
         return IssuerRules.getDefaultInstance();
+    }
+
+    /** Returns true if the peer's issuer still lets it edit a message with this time. */
+    public boolean mayEdit(String peer, long sentAtMs) {
+        IssuerRules rules = of(peer);
+        return !rules.hasEditWindowMs() || isWithin(rules.getEditWindowMs(), sentAtMs);
+    }
+
+    /** Returns true if the peer's issuer still lets it retract a message with this time. */
+    public boolean mayRetract(String peer, long sentAtMs) {
+        IssuerRules rules = of(peer);
+        return !rules.hasRetractWindowMs() || isWithin(rules.getRetractWindowMs(), sentAtMs);
+    }
+
+    /** The time of an imported message can be ahead of the clock. */
+    private boolean isWithin(long windowMs, long sentAtMs) {
+        return !hasWindowsAndLists || Math.max(0, clockUs / 1_000 - sentAtMs) < windowMs;
+    }
+
+    /** Returns the only keys with which the peer may react; empty if its issuer has no such list. */
+    public List<String> reactionKeys(String peer) {
+        return hasWindowsAndLists ? of(peer).getReactionsList() : List.of();
     }
 
     /** Returns how many messages, schedules, edits and reactions the peer may write now. */

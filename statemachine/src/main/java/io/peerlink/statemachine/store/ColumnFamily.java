@@ -138,7 +138,9 @@ public enum ColumnFamily {
     // group -> empty: the groups that are not private
     PUBLIC_GROUPS(64),
     // queue |0| worker |0| lease id -> empty: the leases that ended in the last minutes
-    ENDED_LEASES(65);
+    ENDED_LEASES(65),
+    // issuer |0| log index, group -> empty: each managed group under its latest change
+    FEED(66);
 
     private static final int LAST_OF_BASELINE = 22;
 

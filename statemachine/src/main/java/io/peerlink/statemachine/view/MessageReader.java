@@ -64,18 +64,24 @@ final class MessageReader {
                     conversation,
                     sequence,
                     run.sender(offset),
-                    run.sentAtMs(),
+                    run.shownSentAtMs(offset),
                     run.expiresAtMs(offset),
                     run.contentType(offset),
                     bodies.subList(0, messages),
                     run.metadata(offset),
                     run.isRetracted(offset),
                     run.editedAtMs(offset),
-                    false);
+                    false,
+                    run.isImported(offset),
+                    run.version(offset));
         }
 
         boolean isRetracted(long sequence) {
             return run.isRetracted(offset(sequence));
+        }
+
+        long shownSentAtMs(long sequence) {
+            return run.shownSentAtMs(offset(sequence));
         }
 
         long expiresAtMs(long sequence) {

@@ -5,6 +5,7 @@ import io.peerlink.state.v1.NameKind;
 import io.peerlink.statemachine.ChatView;
 import io.peerlink.statemachine.EndingView;
 import io.peerlink.statemachine.ErasureView;
+import io.peerlink.statemachine.FeedView;
 import io.peerlink.statemachine.Formats;
 import io.peerlink.statemachine.GroupView;
 import io.peerlink.statemachine.IsolationView;
@@ -342,6 +343,11 @@ public final class SnapshotStateView implements StateView {
     @Override
     public GroupView groups() {
         return new SnapshotGroupView(store);
+    }
+
+    @Override
+    public FeedView feed() {
+        return new SnapshotFeedView(store);
     }
 
     @Override

@@ -106,4 +106,11 @@ final class SnapshotTimelineView implements TimelineView {
         }
         return found;
     }
+
+    @Override
+    public ImportPage importsOf(String peer, String group, long afterSequence, int messagesMax) {
+        try (ReadSnapshot rows = store.snapshot()) {
+            return new OwnImportReader(rows, peer, group, messagesMax).read(afterSequence);
+        }
+    }
 }

@@ -63,7 +63,7 @@ final class StatusReader {
                 && !GroupVisibility.manages(rows, conversation, viewer)) {
             return Optional.empty();
         }
-        long sentAtMs = found.run().sentAtMs();
+        long sentAtMs = found.shownSentAtMs(sequence);
         List<RecipientView> recipients = new ArrayList<>();
         String after = afterPeer;
         List<String> batch;

@@ -20,6 +20,7 @@ public enum Access {
     MANAGE(Scope.MANAGE),
     SELF(Scope.SELF),
     RECEIVE_OR_INTERACT(Scope.RECEIVE, Scope.INTERACT),
+    RECEIVE_OR_MANAGE(Scope.RECEIVE, Scope.MANAGE),
     INTERACT_OR_MANAGE(Scope.INTERACT, Scope.MANAGE);
 
     @SuppressWarnings("ImmutableEnumChecker") // List.of returns an immutable list.

@@ -16,7 +16,9 @@ import io.peerlink.server.edge.admin.ClusterHandler;
 import io.peerlink.server.edge.admin.OperatorCall;
 import io.peerlink.server.edge.admin.OperatorGate;
 import io.peerlink.server.edge.application.BackEndHandler;
+import io.peerlink.server.edge.application.FeedHandler;
 import io.peerlink.server.edge.application.GroupHandler;
+import io.peerlink.server.edge.application.ImportHandler;
 import io.peerlink.server.edge.application.IssuerCaller;
 import io.peerlink.server.edge.application.ManagedGroupHandler;
 import io.peerlink.server.edge.auth.Principal;
@@ -177,6 +179,7 @@ public final class LocalApi implements ClientApi, BackupApi {
                     new GroupHandler(writes, reads, isolated, context.work()),
                     new BackEndHandler(config, writes, reads));
             bindManagedGroups(admin, new ManagedGroupHandler(config, writes, reads, context.work()), withdrawals);
+            bindFeedAndImports(new FeedHandler(config, polls, queries), new ImportHandler(config, writes, reads));
             bindWebhooks(admin, new WebhookHandler(context, writes, reads, cluster.webhooks()));
         }
     }
@@ -205,6 +208,7 @@ public final class LocalApi implements ClientApi, BackupApi {
         query(Operations.LIST_FORMER_GROUPS, ExportQueries::listFormerGroups);
         query(Operations.LIST_FAILURE_REASONS, ExportQueries::listFailureReasons);
         query(Operations.LIST_INSTANCE_LABELS, ExportQueries::listInstanceLabels);
+        query(Operations.LIST_OWN_IMPORTS, ExportQueries::listImports);
 
         peer(
                 Operations.ROTATE_KEY,
@@ -355,6 +359,7 @@ public final class LocalApi implements ClientApi, BackupApi {
         peer(Operations.UPDATE_GROUP, (caller, request, call) -> groups.update(caller, request));
         peer(Operations.PUT_USER, (caller, request, call) -> backEnds.putUser(IssuerCaller.of(caller), request));
         peer(Operations.ERASE_USER, (caller, request, call) -> backEnds.eraseUser(IssuerCaller.of(caller), request));
+        query(Operations.GET_USER, (caller, view, request) -> backEnds.getUser(IssuerCaller.of(caller), view, request));
         audited(admin, Operations.PUT_ANY_USER, (name, request) -> backEnds.putUser(IssuerCaller.OPERATOR, request));
         audited(
                 admin,
@@ -382,6 +387,11 @@ public final class LocalApi implements ClientApi, BackupApi {
                 admin,
                 Operations.RETRACT_ANY_MESSAGE,
                 (name, message) -> withdrawals.withdrawAsOperator(name, message, true));
+    }
+
+    private void bindFeedAndImports(FeedHandler feed, ImportHandler imports) {
+        afterBarrier(Operations.GET_FEED, (login, request, call) -> feed.read(login, request, call.closed()));
+        peer(Operations.IMPORT_MESSAGES, (caller, request, call) -> imports.importMessages(caller, request));
     }
 
     private void bindWebhooks(AdminHandler admin, WebhookHandler webhooks) {

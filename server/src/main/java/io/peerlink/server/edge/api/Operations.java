@@ -9,6 +9,7 @@ import static io.peerlink.statemachine.Formats.QUEUES_AND_CHAT;
 import static io.peerlink.statemachine.Formats.TOKENS_AND_HEADERS;
 import static io.peerlink.statemachine.Formats.VERSION_0_4;
 import static io.peerlink.statemachine.Formats.VERSION_0_5;
+import static io.peerlink.statemachine.Formats.VERSION_0_6;
 
 import com.google.protobuf.Message;
 import io.grpc.MethodDescriptor;
@@ -58,6 +59,8 @@ import io.peerlink.protocol.v1.FreeNameResponse;
 import io.peerlink.protocol.v1.GetChallengeRequest;
 import io.peerlink.protocol.v1.GetChallengeResponse;
 import io.peerlink.protocol.v1.GetErasureRequest;
+import io.peerlink.protocol.v1.GetFeedRequest;
+import io.peerlink.protocol.v1.GetFeedResponse;
 import io.peerlink.protocol.v1.GetGroupRequest;
 import io.peerlink.protocol.v1.GetHistoryRequest;
 import io.peerlink.protocol.v1.GetHistoryResponse;
@@ -78,12 +81,16 @@ import io.peerlink.protocol.v1.GetStateHashRequest;
 import io.peerlink.protocol.v1.GetStateHashResponse;
 import io.peerlink.protocol.v1.GetStatusRequest;
 import io.peerlink.protocol.v1.GetStatusResponse;
+import io.peerlink.protocol.v1.GetUserRequest;
+import io.peerlink.protocol.v1.GetUserResponse;
 import io.peerlink.protocol.v1.GrantBackEndRequest;
 import io.peerlink.protocol.v1.GrantBackEndResponse;
 import io.peerlink.protocol.v1.GroupInfo;
 import io.peerlink.protocol.v1.GroupsGrpc;
 import io.peerlink.protocol.v1.HoldRequest;
 import io.peerlink.protocol.v1.HoldState;
+import io.peerlink.protocol.v1.ImportMessagesRequest;
+import io.peerlink.protocol.v1.ImportMessagesResponse;
 import io.peerlink.protocol.v1.InspectionGrpc;
 import io.peerlink.protocol.v1.IntroduceRequest;
 import io.peerlink.protocol.v1.IntroduceResponse;
@@ -114,6 +121,8 @@ import io.peerlink.protocol.v1.ListManagedGroupsRequest;
 import io.peerlink.protocol.v1.ListManagedGroupsResponse;
 import io.peerlink.protocol.v1.ListMembersRequest;
 import io.peerlink.protocol.v1.ListMembersResponse;
+import io.peerlink.protocol.v1.ListOwnImportsRequest;
+import io.peerlink.protocol.v1.ListOwnImportsResponse;
 import io.peerlink.protocol.v1.ListOwnReactionsRequest;
 import io.peerlink.protocol.v1.ListOwnReactionsResponse;
 import io.peerlink.protocol.v1.ListPeerSchedulesRequest;
@@ -282,6 +291,8 @@ public final class Operations {
             read(QueriesGrpc.getListFailureReasonsMethod(), Access.RECEIVE, VERSION_0_4);
     public static final Operation<ListInstanceLabelsRequest, ListInstanceLabelsResponse> LIST_INSTANCE_LABELS =
             read(QueriesGrpc.getListInstanceLabelsMethod(), Access.RECEIVE, VERSION_0_5);
+    public static final Operation<ListOwnImportsRequest, ListOwnImportsResponse> LIST_OWN_IMPORTS =
+            read(QueriesGrpc.getListOwnImportsMethod(), Access.RECEIVE, VERSION_0_6);
 
     public static final Operation<RotateKeyRequest, RotateKeyResponse> ROTATE_KEY =
             change(AccountsGrpc.getRotateKeyMethod(), Access.ANY_PEER, BASELINE);
@@ -429,7 +440,13 @@ public final class Operations {
     public static final Operation<PutGroupRequest, PutGroupResponse> PUT_GROUP =
             change(BackEndsGrpc.getPutGroupMethod(), Access.MANAGE, VERSION_0_5);
     public static final Operation<ListManagedGroupsRequest, ListManagedGroupsResponse> LIST_MANAGED_GROUPS =
-            read(BackEndsGrpc.getListManagedGroupsMethod(), Access.MANAGE, VERSION_0_5);
+            read(BackEndsGrpc.getListManagedGroupsMethod(), Access.RECEIVE_OR_MANAGE, VERSION_0_5);
+    public static final Operation<GetUserRequest, GetUserResponse> GET_USER =
+            read(BackEndsGrpc.getGetUserMethod(), Access.RECEIVE_OR_MANAGE, VERSION_0_6);
+    public static final Operation<GetFeedRequest, GetFeedResponse> GET_FEED =
+            read(BackEndsGrpc.getGetFeedMethod(), Access.RECEIVE, VERSION_0_6);
+    public static final Operation<ImportMessagesRequest, ImportMessagesResponse> IMPORT_MESSAGES =
+            change(BackEndsGrpc.getImportMessagesMethod(), Access.MANAGE, VERSION_0_6);
 
     public static final Operation<SetWebhookRequest, WebhookSecret> SET_WEBHOOK =
             change(WebhooksGrpc.getSetWebhookMethod(), Access.MANAGE, APPLICATIONS);

@@ -2,6 +2,8 @@ package io.peerlink.server.edge.application;
 
 import io.peerlink.protocol.v1.EraseUserRequest;
 import io.peerlink.protocol.v1.ErrorCode;
+import io.peerlink.protocol.v1.GetUserRequest;
+import io.peerlink.protocol.v1.GetUserResponse;
 import io.peerlink.protocol.v1.GrantBackEndRequest;
 import io.peerlink.protocol.v1.GrantBackEndResponse;
 import io.peerlink.protocol.v1.Profile;
@@ -55,7 +57,9 @@ public final class BackEndHandler {
     public CompletableFuture<UserResponse> putUser(IssuerCaller caller, PutUserRequest request) {
         caller.admit(writes, 0);
         Issuer issuer = caller.issuer(config, request.getIssuer());
-        String name = reads.read(view -> nameToPut(caller, view, issuer, request.getSubject()));
+        String name = request.getByName()
+                ? Names.require(request.getSubject())
+                : reads.read(view -> nameToPut(caller, view, issuer, request.getSubject()));
         PutUserRequest complete = reads.read(view -> withKeptFields(view, name, request));
         return CommandFuture.repeatable(Outcome.UserPut.class, writes.mapper())
                 .submit(
@@ -96,6 +100,25 @@ public final class BackEndHandler {
             profile.clearTags().addAllTags(stored.getTagsList());
         }
         return request.toBuilder().setProfile(profile).build();
+    }
+
+    public GetUserResponse getUser(IssuerCaller caller, StateView view, GetUserRequest request) {
+        Issuer issuer = caller.ownIssuer(config, view, request.getIssuer());
+        String name = name(view, issuer, request.getSubject());
+        StateView.JwtOwner owner = view.jwtOwner(name)
+                .filter(found -> found.registeredBy().equals(issuer.name()))
+                .orElseThrow(() -> new RouterException(
+                        ErrorCode.UNKNOWN_NAME, "the issuer has no such user", "pass the user's subject or peer name"));
+        GetUserResponse.Builder user = GetUserResponse.newBuilder()
+                .setName(name)
+                .setSuspended(owner.suspended())
+                .setErased(isErased(view, name));
+        view.chat().profile(name).map(ProfileMapper::profile).ifPresent(user::setProfile);
+        return user.build();
+    }
+
+    static boolean isErased(StateView view, String name) {
+        return view.erasures().erasure(name).isPresent();
     }
 
     public CompletableFuture<UserResponse> suspendAsOperator(SuspendPeerRequest request) {

@@ -9,6 +9,7 @@ import io.peerlink.server.edge.protocol.RouterException;
 import io.peerlink.server.edge.unary.WritePath;
 import io.peerlink.server.submit.CommandBatcher;
 import io.peerlink.statemachine.Rejection;
+import io.peerlink.statemachine.StateView;
 import java.util.Optional;
 
 /**
@@ -31,6 +32,15 @@ public record IssuerCaller(Optional<Principal> peer) {
     /** Charges a request and its further names to a peer's rate limit. */
     void admit(WritePath writes, int names) {
         peer.ifPresent(caller -> writes.admission().admit(caller.peer(), 0, 1).chargeRequests(names, 0));
+    }
+
+    /** Like {@link #issuer}, and also requires that a peer is the issuer's back end. */
+    Issuer ownIssuer(ServerConfig config, StateView view, String name) {
+        Issuer issuer = issuer(config, name);
+        if (peer.isPresent() && !view.webhooks().backEndOf(name()).equals(issuer.name())) {
+            throw new RouterException(ErrorMapper.error(Rejection.NOT_A_BACK_END));
+        }
+        return issuer;
     }
 
     /** Finds a configured issuer. A peer does not learn whether it exists. */

@@ -28,6 +28,7 @@ import io.peerlink.server.edge.unary.WritePath;
 import io.peerlink.server.raft.LinearizableReads;
 import io.peerlink.server.submit.CommandBatcher;
 import io.peerlink.statemachine.GroupView;
+import io.peerlink.statemachine.MessageRetention;
 import io.peerlink.statemachine.Outcome;
 import io.peerlink.statemachine.Rejection;
 import io.peerlink.statemachine.StateView;
@@ -110,11 +111,7 @@ public final class ManagedGroupHandler {
         // An operator can also list the groups of an issuer that is no longer configured.
         String issuer = caller.peer().isEmpty()
                 ? request.getIssuer()
-                : caller.issuer(config, request.getIssuer()).name();
-        if (caller.peer().isPresent()
-                && !view.webhooks().backEndOf(caller.name()).equals(issuer)) {
-            throw new RouterException(ErrorMapper.error(Rejection.NOT_A_BACK_END));
-        }
+                : caller.ownIssuer(config, view, request.getIssuer()).name();
         Matcher after = POSITION.matcher(PageCursors.decode(request.getAfter()).toStringUtf8());
         boolean continues = after.matches();
         if (!continues && !request.getAfter().isEmpty()) {
@@ -128,7 +125,10 @@ public final class ManagedGroupHandler {
                         continues ? after.group(1) : "",
                         continues ? after.group(2) : "",
                         size + 1);
-        ListManagedGroupsResponse.Builder page = ListManagedGroupsResponse.newBuilder();
+        MessageRetention retention = writes.mapper().chat().retention();
+        ListManagedGroupsResponse.Builder page = ListManagedGroupsResponse.newBuilder()
+                .setDefaultRetentionMs(retention.historyMs())
+                .setMaxRetentionMs(retention.maxMs());
         groups.stream().limit(size).forEach(group -> page.addGroups(GroupHandler.info(writes, group)));
         if (groups.size() > size) {
             GroupView.Group last = groups.get(size - 1);

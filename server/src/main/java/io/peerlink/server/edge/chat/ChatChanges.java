@@ -31,6 +31,8 @@ public final class ChatChanges {
                 .thenApply(changed -> EditMessageResponse.newBuilder()
                         .setConversation(changed.conversation())
                         .setEditedAtMs(changed.editedAtMs())
+                        .setVersion(changed.version())
+                        .setIgnored(changed.ignored())
                         .build());
     }
 

@@ -26,6 +26,9 @@ final class GrpcErrors {
         if (error.getRetryAfterMs() > 0) {
             info.putMetadata("retry_after_ms", String.valueOf(error.getRetryAfterMs()));
         }
+        if (error.hasLast()) {
+            info.putMetadata("last", String.valueOf(error.getLast()));
+        }
         return StatusProto.toStatusRuntimeException(com.google.rpc.Status.newBuilder()
                 .setCode(statusCode(error.getCode()).getNumber())
                 .setMessage(error.getCode().name() + ": " + error.getMessage())

@@ -15,7 +15,7 @@ import java.util.concurrent.atomic.AtomicInteger;
  * One call that waits for a change of the state. It reads at the start and whenever its subject changes, until it has an
  * answer or its time is up. At most one read runs at a time; {@link #wakeUps} orders them.
  */
-final class LongPoll<R extends MessageLite> {
+public final class LongPoll<R extends MessageLite> {
     private final PollContext context;
     private final QueryHandler queries;
     private final Authenticator.Login login;
@@ -28,7 +28,7 @@ final class LongPoll<R extends MessageLite> {
     private volatile boolean waits;
 
     /** The data that a poll reads. Its methods are called one at a time. */
-    interface Source<R> {
+    public interface Source<R> {
         /** See {@code Dispatcher.watch}. */
         String subject();
 
@@ -49,7 +49,7 @@ final class LongPoll<R extends MessageLite> {
     /**
      * @param closed completes when the client has read the response or has gone
      */
-    LongPoll(
+    public LongPoll(
             PollContext context,
             QueryHandler queries,
             Authenticator.Login login,
@@ -64,7 +64,7 @@ final class LongPoll<R extends MessageLite> {
     }
 
     /** Starts the poll, after the call's read barrier. */
-    CompletableFuture<R> start(long waitMs) {
+    public CompletableFuture<R> start(long waitMs) {
         if (waitMs == 0) {
             onTimeout();
             return login.guard(result);

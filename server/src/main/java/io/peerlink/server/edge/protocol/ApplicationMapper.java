@@ -94,14 +94,14 @@ public final class ApplicationMapper {
             Issuer issuer,
             String name,
             PutUserRequest request) {
-        boolean derived = !name.equals(request.getSubject());
+        boolean derived = request.getByName() ? issuer.derives(name) : !name.equals(request.getSubject());
         BackEndCommand.PutUser.Builder user =
                 BackEndCommand.PutUser.newBuilder().setDerived(derived);
         user.getRegistrationBuilder()
                 .setName(name)
-                // With another name claim the subject is unknown, and the user's first JWT binds the name.
+                // If the subject is unknown, the user's first JWT binds the name.
                 .setSubject(
-                        issuer.nameClaim().equals("sub")
+                        issuer.nameClaim().equals("sub") && !request.getByName()
                                 ? JwtIssuers.hashSubject(request.getSubject())
                                 : ByteString.EMPTY)
                 .setReserved(issuer.derives(name) ? !derived : isReservedForOther(access, issuer, name))
@@ -186,7 +186,7 @@ public final class ApplicationMapper {
         return command(caller, BackEndCommand.newBuilder().setAddMembers(members));
     }
 
-    private static Command command(Optional<Principal> caller, BackEndCommand.Builder command) {
+    static Command command(Optional<Principal> caller, BackEndCommand.Builder command) {
         caller.map(FrameMapper::caller).ifPresent(command::setCaller);
         return Command.newBuilder()
                 .setBackEndCommand(command.setByOperator(caller.isEmpty()))

@@ -15,6 +15,7 @@ import io.peerlink.server.edge.auth.Principal;
 import io.peerlink.statemachine.MessageRetention;
 import io.peerlink.statemachine.Rejection;
 import io.peerlink.text.Durations;
+import io.peerlink.text.KeyText;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -24,6 +25,8 @@ import java.util.function.BooleanSupplier;
 public final class ChatMapper {
     private static final int TITLE_MAX = 100;
     private static final long RETENTION_MS_MIN = 1_000;
+    /** The highest number that JSON carries exactly. */
+    private static final long VERSION_MAX = (1L << 53) - 1;
 
     private final ServerConfig.Limits limits;
     private final MessageRetention retention;
@@ -53,6 +56,12 @@ public final class ChatMapper {
         require(!storageLow.getAsBoolean(), Rejection.STORAGE_LOW);
         require(request.getBody().size() <= limits.bodyBytes(), Rejection.BODY_TOO_LARGE);
         require(RequestMapper.isContentType(request.getContentType()), Rejection.BAD_CONTENT_TYPE);
+        if (Long.compareUnsigned(request.getVersion(), VERSION_MAX) > 0) {
+            throw new RouterException(
+                    ErrorCode.BAD_REQUEST,
+                    "the version must be below 2^53",
+                    "count the edits, or use the time in milliseconds");
+        }
         if (limits.editWindow().isZero()) {
             throw new RouterException(
                     ErrorCode.NOT_EDITABLE,
@@ -64,6 +73,7 @@ public final class ChatMapper {
                 .setEdit(ChatCommand.Edit.newBuilder()
                         .setBody(request.getBody())
                         .setContentType(request.getContentType())
+                        .setVersion(request.getVersion())
                         .setWindowMs(limits.editWindow().toMillis())
                         .setInboxBytesMax(limits.inboxBytes())));
     }

@@ -122,6 +122,8 @@ public enum ErrorKind {
                     ALREADY_ACKNOWLEDGED,
                     ALREADY_SENT,
                     NOT_EDITABLE,
+                    IMPORT_MISMATCH,
+                    NOT_IMPORTABLE,
                     SCHEDULE_EXPIRED -> CONFLICT;
             case GROUP_FULL,
                     TOO_MANY_REACTIONS,

@@ -35,14 +35,16 @@ public final class ErrorMapper {
             case NOT_THE_SENDER, NOT_A_BACK_END, SCHEDULE_REVOKED, SCHEDULE_CANCELLED -> ErrorCode.NOT_PERMITTED;
             case ERASED -> ErrorCode.WRONG_KEY;
             case EDIT_BY_OTHER, CONFINED, INVITATION_NEEDED -> ErrorCode.NOT_PERMITTED;
-            case EDIT_OF_SEALED, EDIT_TOO_LATE -> ErrorCode.NOT_EDITABLE;
+            case EDIT_OF_SEALED, EDIT_OF_IMPORTED, EDIT_TOO_LATE -> ErrorCode.NOT_EDITABLE;
+            case EDIT_WINDOW_CLOSED, RETRACT_WINDOW_CLOSED -> ErrorCode.NOT_PERMITTED;
+            case IMPORT_AFTER_MEMBER, IMPORT_WITHOUT_SHARING -> ErrorCode.NOT_IMPORTABLE;
             case EDIT_TOO_LARGE -> ErrorCode.BODY_TOO_LARGE;
             case ORDER_WITHOUT_QUEUE -> ErrorCode.NOT_A_QUEUE;
-            case BAD_TITLE, BAD_ORDER_KEY, NOT_AN_EMOJI, NOT_A_USER -> ErrorCode.BAD_REQUEST;
+            case BAD_TITLE, BAD_ORDER_KEY, NOT_AN_EMOJI, REACTION_NOT_LISTED, NOT_A_USER -> ErrorCode.BAD_REQUEST;
             case PROFILE_FIXED, GRANT_NOT_TRANSFERABLE -> ErrorCode.NOT_PERMITTED;
             case ALLOWANCE_USED -> ErrorCode.RATE_LIMITED;
             case TOO_MANY_MANAGED_GROUPS -> ErrorCode.TOO_MANY_GROUPS;
-            case NOT_MANAGED -> ErrorCode.UNKNOWN_NAME;
+            case NOT_MANAGED, IMPORT_OF_STRANGER -> ErrorCode.UNKNOWN_NAME;
             default -> ErrorCode.valueOf(rejection.name());
         };
     }
@@ -190,6 +192,14 @@ public final class ErrorMapper {
             case NOT_MANAGED -> "no managed group has this name";
             case GRANT_NOT_TRANSFERABLE -> "a back end cannot hand over a managed group";
             case NOT_A_USER -> "the peer is not a user of a JWT issuer";
+            case EDIT_OF_IMPORTED -> "an imported message cannot be edited";
+            case EDIT_WINDOW_CLOSED -> "your issuer does not permit an edit of a message of this age (edit-window)";
+            case RETRACT_WINDOW_CLOSED ->
+                "your issuer does not permit the retraction of a message of this age (retract-window)";
+            case REACTION_NOT_LISTED -> "your issuer permits only the keys in its list as a reaction (reactions)";
+            case IMPORT_AFTER_MEMBER -> "the group has had a member, so it takes no import";
+            case IMPORT_WITHOUT_SHARING -> "the group does not share its history, so no member could read the import";
+            case IMPORT_OF_STRANGER -> "a sender is neither a user of the issuer nor its back end, or was erased";
             case UNKNOWN_MESSAGE -> "you have no message with this id";
             case NOT_THE_SENDER ->
                 "only the sender, or an owner or admin of the group, can cancel or retract a message";
@@ -271,7 +281,19 @@ public final class ErrorMapper {
             case UNKNOWN_SCHEDULE -> "list your schedules with: peerlink scheduled ls";
             case SCHEDULE_EXPIRED, SCHEDULE_REVOKED, SCHEDULE_CANCELLED -> "send it again if it is still useful";
             case UNKNOWN_MESSAGE -> "check the id; messages leave the history after retention.history";
-            case NOT_EDITABLE, EDIT_OF_SEALED, EDIT_TOO_LATE, EDIT_BY_OTHER, EDIT_TOO_LARGE -> "send a new message";
+            case NOT_EDITABLE,
+                    EDIT_OF_SEALED,
+                    EDIT_OF_IMPORTED,
+                    EDIT_TOO_LATE,
+                    EDIT_WINDOW_CLOSED,
+                    EDIT_BY_OTHER,
+                    EDIT_TOO_LARGE -> "send a new message";
+            case RETRACT_WINDOW_CLOSED ->
+                "ask the application's support; its back end can retract a message in a managed group";
+            case REACTION_NOT_LISTED -> "use one of the reactions that the application offers";
+            case IMPORT_AFTER_MEMBER -> "import into a new group, and add its members afterwards";
+            case IMPORT_WITHOUT_SHARING -> "set the group's history to shared";
+            case IMPORT_OF_STRANGER -> "create the user first, or omit the messages of an erased user";
             case TOO_MANY_REACTIONS -> "use a key that the message already has";
             case CONFINED -> "write to the back end, or in a group";
             case BAD_RETENTION -> "choose a time in that range, or ask an operator to raise retention.max";
@@ -285,7 +307,8 @@ public final class ErrorMapper {
             case PROFILE_FIXED -> "change the profile in the application";
             case NOT_AN_EMOJI -> "use one emoji";
             case TOO_MANY_MANAGED_GROUPS -> "remove the user from finished groups, or delete them";
-            case NOT_MANAGED -> "list the managed groups with: peerlink admin groups";
+            case NOT_MANAGED ->
+                "list the managed groups with: peerlink admin groups, or peerlink group ls --issuer ISSUER";
             case GRANT_NOT_TRANSFERABLE -> "give the member the role owner without handing over";
             case NOT_A_USER -> "shut it out with: peerlink admin lock NAME";
             case NOT_THE_SENDER -> "ask the sender or an admin";

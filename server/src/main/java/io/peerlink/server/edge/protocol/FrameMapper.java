@@ -69,6 +69,7 @@ public final class FrameMapper {
     private final RequestMapper requestMapper;
     private final Admission admission;
     private final ChatMapper chat;
+    private final ImportMapper imports;
     private final Predicate<String> reserved;
     private final Map<Rejection, Error> errors = new EnumMap<>(Rejection.class);
 
@@ -81,6 +82,7 @@ public final class FrameMapper {
         this.reserved =
                 name -> Issuer.reserving(config.access().issuers(), name).isPresent();
         this.chat = new ChatMapper(config, storageLow);
+        this.imports = new ImportMapper(config.limits(), storageLow, clockMs);
         this.requestMapper = new RequestMapper(config.limits(), chat, reserved, storageLow, clockMs);
         for (Rejection rejection : Rejection.values()) {
             errors.put(rejection, ErrorMapper.error(rejection, config.limits()));
@@ -95,6 +97,10 @@ public final class FrameMapper {
 
     public ChatMapper chat() {
         return chat;
+    }
+
+    public ImportMapper imports() {
+        return imports;
     }
 
     /** Returns the error for a rejection, with the configured limit that caused it. */
@@ -367,6 +373,8 @@ public final class FrameMapper {
                 .setRetracted(view.retracted())
                 .setEditedAtMs(view.editedAtMs())
                 .setWithheld(view.withheld())
+                .setImported(view.imported())
+                .setVersion(view.version())
                 .build();
     }
 

@@ -6,9 +6,12 @@ import io.peerlink.protocol.v1.ListGroupsRequest;
 import io.peerlink.protocol.v1.ListGroupsResponse;
 import io.peerlink.protocol.v1.ListInstanceLabelsRequest;
 import io.peerlink.protocol.v1.ListInstanceLabelsResponse;
+import io.peerlink.protocol.v1.ListOwnImportsRequest;
+import io.peerlink.protocol.v1.ListOwnImportsResponse;
 import io.peerlink.protocol.v1.ListOwnReactionsRequest;
 import io.peerlink.protocol.v1.ListOwnReactionsResponse;
 import io.peerlink.server.edge.auth.Principal;
+import io.peerlink.server.edge.protocol.FrameMapper;
 import io.peerlink.server.edge.protocol.Names;
 import io.peerlink.statemachine.EndingView;
 import io.peerlink.statemachine.StateView;
@@ -67,6 +70,23 @@ public final class ExportQueries {
                         .setUpToSequence(label.lastSequence())
                         .setInstance(label.instance()));
         return response.build();
+    }
+
+    public static ListOwnImportsResponse listImports(Principal caller, StateView view, ListOwnImportsRequest request) {
+        if (!request.getAfter().matches("[0-9]{0,18}")) {
+            throw PageCursors.malformed();
+        }
+        TimelineView.ImportPage page = view.timelines()
+                .importsOf(
+                        caller.peer(),
+                        Names.require(request.getGroup()),
+                        Long.parseLong("0" + request.getAfter()),
+                        Pages.size(request.getPageSize()));
+        return ListOwnImportsResponse.newBuilder()
+                .addAllMessages(
+                        page.messages().stream().map(FrameMapper::messages).toList())
+                .setCursor(page.nextAfter() == 0 ? "" : Long.toString(page.nextAfter()))
+                .build();
     }
 
     public static ListOwnReactionsResponse listReactions(

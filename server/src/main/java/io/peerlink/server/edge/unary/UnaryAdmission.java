@@ -90,6 +90,11 @@ public final class UnaryAdmission {
         }
     }
 
+    /** Checks the room in the log. No rate limit applies to an import. */
+    public void admitImport(String peer) {
+        requireRoom(peer);
+    }
+
     /** Charges a call that submits no command to the peer's rate limit, as one request. */
     public void admitSignal(String peer) {
         PeerQuota quota = limits.sends().of(peer);

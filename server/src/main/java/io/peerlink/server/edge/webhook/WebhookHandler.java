@@ -154,8 +154,8 @@ public final class WebhookHandler {
         };
         if (!notifies && ofIssuer) {
             throw invalid(
-                    "an issuer's webhook cannot deliver, because a back end may not read its users' messages",
-                    "use the mode notify");
+                    "an issuer's webhook cannot deliver, because a back end may not read its users' inboxes",
+                    "use the mode notify, or follow the managed groups through the issuer's feed");
         }
         long afterMs = request.getAfterMs();
         if (afterMs == 0) {

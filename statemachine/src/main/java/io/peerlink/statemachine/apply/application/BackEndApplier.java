@@ -64,6 +64,7 @@ public final class BackEndApplier {
             case ERASE_USER -> new UserApplier(state).erase(issuer, command.getEraseUser());
             case ADD_MEMBERS -> addMembers(backEnd, issuer, command.getAddMembers());
             case PUT_GROUP -> putGroup(backEnd, issuer, command.getPutGroup());
+            case IMPORT_MESSAGES -> new ImportApplier(state).apply(backEnd, issuer, command.getImportMessages());
             case KIND_NOT_SET -> new Outcome.Refused(Rejection.BAD_REQUEST);
         };
     }

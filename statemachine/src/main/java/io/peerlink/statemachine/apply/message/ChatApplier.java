@@ -22,6 +22,7 @@ import io.peerlink.statemachine.state.Revisions;
 import io.peerlink.statemachine.state.StoredMessage;
 import io.peerlink.statemachine.state.StoredRun;
 import io.peerlink.statemachine.state.UndeliveredRanges;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -91,27 +92,49 @@ public final class ChatApplier {
         if (contentType.equals(SEALED) || edit.getContentType().equals(SEALED)) {
             return new Outcome.Refused(Rejection.EDIT_OF_SEALED);
         }
-        if (contentType.equals(edit.getContentType())
-                && run.bodiesFrom(message.offset()).get(0).equals(edit.getBody())) {
+        if (message.isImported()) {
+            return new Outcome.Refused(Rejection.EDIT_OF_IMPORTED);
+        }
+        long version = state.entry().reached(Formats.VERSION_0_6) ? edit.getVersion() : 0;
+        if (version != 0 && version <= message.version()) {
+            return new Outcome.MessageChanged(conversation, message.editedAtMs(), message.version(), true);
+        }
+        boolean sameBody = contentType.equals(edit.getContentType())
+                && run.bodiesFrom(message.offset()).get(0).equals(edit.getBody());
+        Rejection late = windowRefusal(run, edit);
+        // A new version of the same body is stored, so that it stops older edits. After the window, none can follow.
+        if (sameBody && (version == 0 || late != null)) {
             return withSameBody(message);
         }
-        if (state.clockMs() - run.sentAtMs() >= edit.getWindowMs()) {
-            return new Outcome.Refused(Rejection.EDIT_TOO_LATE);
+        if (late != null) {
+            return new Outcome.Refused(late);
         }
         if (state.userRules().allowance(peer) == 0) {
             return throttled();
         }
-        refusal = replaceBody(message, edit);
+        StoredRun.Content content = new StoredRun.Content(
+                edit.getBody(),
+                edit.getContentType(),
+                sameBody ? message.editedAtMs() : state.clockMs(),
+                Math.max(version, message.version()));
+        refusal = replaceBody(message, edit, content);
         if (refusal != null) {
             return new Outcome.Refused(refusal);
         }
         state.userRules().charge(peer, 1);
         new Revisions(state, conversation).changed(message.sequence(), UnaryOperator.identity());
-        return new Outcome.MessageChanged(conversation, state.clockMs());
+        return new Outcome.MessageChanged(conversation, content.editedAtMs(), content.version(), false);
+    }
+
+    private @Nullable Rejection windowRefusal(StoredRun run, ChatCommand.Edit edit) {
+        if (!state.userRules().mayEdit(peer, run.sentAtMs())) {
+            return Rejection.EDIT_WINDOW_CLOSED;
+        }
+        return state.clockMs() - run.sentAtMs() >= edit.getWindowMs() ? Rejection.EDIT_TOO_LATE : null;
     }
 
     /** Replaces the body, and charges its growth to the inbox in which the message is pending. Returns null, or why nothing changed. */
-    private @Nullable Rejection replaceBody(StoredMessage message, ChatCommand.Edit edit) {
+    private @Nullable Rejection replaceBody(StoredMessage message, ChatCommand.Edit edit, StoredRun.Content content) {
         long growth = (long) edit.getBody().size()
                 - message.run().bodiesFrom(message.offset()).get(0).size();
         OpenInbox inbox = chargedInbox(message.sequence());
@@ -120,9 +143,7 @@ public final class ChatApplier {
         if (full != null) {
             return full;
         }
-        if (!state.messages()
-                .of(conversation)
-                .edit(state.transaction(), message, edit.getBody(), edit.getContentType())) {
+        if (!state.messages().of(conversation).edit(state.transaction(), message, content)) {
             return Rejection.EDIT_TOO_LARGE;
         }
         if (inbox != null) {
@@ -161,12 +182,21 @@ public final class ChatApplier {
         if (state.userRules().of(peer).getEmojiReactions() && !react.getEmoji()) {
             return new Outcome.Refused(Rejection.NOT_AN_EMOJI);
         }
+        List<String> permitted = state.userRules().reactionKeys(peer);
+        Optional<String> listed = permitted.stream().filter(key::matches).findFirst();
+        if (!permitted.isEmpty() && listed.isEmpty()) {
+            return new Outcome.Refused(Rejection.REACTION_NOT_LISTED);
+        }
         boolean isRepeat = Reactions.keysOf(state.transaction(), peer, conversation, message.sequence()).stream()
                 .anyMatch(key::matches);
         if (!isRepeat && state.userRules().allowance(peer) == 0) {
             return throttled();
         }
-        if (!reactions.add(peer, key)) {
+        // The listed spelling is stored, because the variation selectors in the caller's could encode a text.
+        if (!reactions.add(
+                peer,
+                listed.map(spelling -> ReactionKey.of(state.entry(), spelling, ""))
+                        .orElse(key))) {
             return new Outcome.Refused(Rejection.TOO_MANY_REACTIONS);
         }
         if (!isRepeat) {
@@ -213,7 +243,7 @@ public final class ChatApplier {
     }
 
     private Outcome withSameBody(StoredMessage message) {
-        return new Outcome.MessageChanged(conversation, message.run().editedAtMs(message.offset()));
+        return new Outcome.MessageChanged(conversation, message.editedAtMs(), message.version(), false);
     }
 
     /** Edits and reactions carry text, so a peer that may not send must not reach others with them. */

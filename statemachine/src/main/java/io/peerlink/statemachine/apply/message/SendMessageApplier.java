@@ -149,6 +149,7 @@ public final class SendMessageApplier {
             indexReply(route, request, sequence, bodies.size());
         } else if (route.kind() != Route.Kind.GROUP) {
             state.groups().managed().gotMessage(conversation, route.inboxes());
+            state.feed().messagesChanged(route.to());
         }
         if (route.kind() == Route.Kind.MANAGED_FROM_OUTSIDE) {
             FormerMembers.addSender(

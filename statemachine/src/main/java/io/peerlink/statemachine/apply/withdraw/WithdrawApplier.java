@@ -49,7 +49,18 @@ public final class WithdrawApplier {
         state.chargeScan(1 + run.bytes() / 1_024);
         long offset = command.getSequence() - row.lastNumber();
         refusal = offset < run.length() ? refusal(command, run.sender((int) offset)) : Rejection.UNKNOWN_MESSAGE;
+        if (refusal == null && isLateRetraction(command, run, (int) offset)) {
+            refusal = Rejection.RETRACT_WINDOW_CLOSED;
+        }
         return refusal == null ? withdraw(command, row.lastNumber(), run) : new Outcome.Refused(refusal);
+    }
+
+    /** An operator has no window, and the repeat of a retraction always succeeds. */
+    private boolean isLateRetraction(Withdraw command, StoredRun run, int offset) {
+        return command.getRetract()
+                && command.getOperator().isEmpty()
+                && !run.isRetracted(offset)
+                && !state.userRules().mayRetract(command.getCaller().getPeer(), run.shownSentAtMs(offset));
     }
 
     private @Nullable Rejection refusal(Withdraw command, String sender) {

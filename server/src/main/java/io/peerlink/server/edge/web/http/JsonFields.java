@@ -6,9 +6,13 @@ import com.google.gson.JsonParser;
 import com.google.gson.JsonPrimitive;
 import com.google.protobuf.ByteString;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Base64;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 
 /** The fields of a request's JSON body. A field that is null counts as absent. Bad input throws {@link Problem}. */
 public final class JsonFields {
@@ -23,6 +27,10 @@ public final class JsonFields {
         JsonObject object = body.isEmpty()
                 ? new JsonObject()
                 : JsonParser.parseString(JsonInput.requireObject(body)).getAsJsonObject();
+        return of(object, known);
+    }
+
+    private static JsonFields of(JsonObject object, List<String> known) {
         for (String name : object.keySet()) {
             if (!known.contains(name)) {
                 throw Problem.badRequest("unknown field " + Problem.quote(name), Parameters.expected(known));
@@ -40,8 +48,11 @@ public final class JsonFields {
     }
 
     public String text(String name) {
-        return optionalText(name)
-                .orElseThrow(() -> Problem.badRequest("the field " + name + " is missing", "add it to the JSON body"));
+        return optionalText(name).orElseThrow(() -> missing(name));
+    }
+
+    private static Problem missing(String name) {
+        return Problem.badRequest("the field " + name + " is missing", "add it to the JSON body");
     }
 
     public Optional<List<String>> texts(String name) {
@@ -53,6 +64,38 @@ public final class JsonFields {
                     .map(element -> text(name, element, "an array of strings"))
                     .toList();
         });
+    }
+
+    /** Reads an array of objects that may have only these fields. An error names the position of its object. */
+    public <T> List<T> objects(String name, List<String> known, Function<JsonFields, T> reader) {
+        JsonElement array = find(name).orElseThrow(() -> missing(name));
+        if (!array.isJsonArray() || !array.getAsJsonArray().asList().stream().allMatch(JsonElement::isJsonObject)) {
+            throw wrongType(name, "an array of objects");
+        }
+        List<T> results = new ArrayList<>();
+        for (JsonElement element : array.getAsJsonArray()) {
+            try {
+                results.add(reader.apply(of(element.getAsJsonObject(), known)));
+            } catch (Problem e) {
+                throw Problem.of(e.error().toBuilder()
+                        .setMessage(name + "[" + results.size() + "]: " + e.getMessage())
+                        .build());
+            }
+        }
+        return results;
+    }
+
+    /** Reads an object whose values are strings, in its own order. */
+    public Map<String, String> textsByName(String name) {
+        JsonElement value = find(name).orElseGet(JsonObject::new);
+        if (!value.isJsonObject()) {
+            throw wrongType(name, "an object of strings");
+        }
+        Map<String, String> texts = new LinkedHashMap<>();
+        value.getAsJsonObject()
+                .asMap()
+                .forEach((key, text) -> texts.put(key, text(name, text, "an object of strings")));
+        return texts;
     }
 
     public boolean flag(String name) {
@@ -75,6 +118,12 @@ public final class JsonFields {
             }
             throw wrongType(name, "a number");
         });
+    }
+
+    /** Reads a required number that may be 0, the position before the first item. */
+    public long position(String name) {
+        JsonElement value = find(name).orElseThrow(() -> missing(name));
+        return value.toString().equals("0") ? 0 : number(name).orElseThrow();
     }
 
     /** Reads a number, capped for a 32-bit field of the protocol. */

@@ -84,6 +84,9 @@ public final class Problem extends RuntimeException {
         if (error.getRetryAfterMs() > 0) {
             document.addProperty("retry_after_ms", error.getRetryAfterMs());
         }
+        if (error.hasLast()) {
+            document.addProperty("last", error.getLast());
+        }
         members.asMap().forEach(document::add);
         return document;
     }

@@ -9,7 +9,9 @@ import io.peerlink.server.edge.web.routes.account.DirectoryRoutes;
 import io.peerlink.server.edge.web.routes.account.ErasureRoutes;
 import io.peerlink.server.edge.web.routes.chat.ChatRoutes;
 import io.peerlink.server.edge.web.routes.chat.TimelineRoutes;
+import io.peerlink.server.edge.web.routes.group.FeedRoutes;
 import io.peerlink.server.edge.web.routes.group.GroupRoutes;
+import io.peerlink.server.edge.web.routes.group.ImportRoutes;
 import io.peerlink.server.edge.web.routes.group.ManagedGroupRoutes;
 import io.peerlink.server.edge.web.routes.group.MembershipRoutes;
 import io.peerlink.server.edge.web.routes.message.InboxRoutes;
@@ -62,6 +64,8 @@ public final class Routes {
                         MembershipRoutes.of("group"),
                         MembershipRoutes.ofOperators(),
                         ManagedGroupRoutes.all(),
+                        FeedRoutes.all(),
+                        ImportRoutes.all(),
                         BackEndRoutes.all(),
                         WebhookRoutes.all(),
                         DirectoryRoutes.all(),

@@ -1,6 +1,7 @@
 package io.peerlink.server.edge.web.routes.account;
 
 import io.peerlink.protocol.v1.EraseUserRequest;
+import io.peerlink.protocol.v1.GetUserRequest;
 import io.peerlink.protocol.v1.GrantBackEndRequest;
 import io.peerlink.protocol.v1.PutUserRequest;
 import io.peerlink.protocol.v1.SuspendPeerRequest;
@@ -23,6 +24,7 @@ public final class BackEndRoutes {
                 Route.of("PUT /v1/issuers/{issuer}/users/{subject}", BackEndRoutes::putUser)
                         .withFields("display_name", "description", "tags", "listed", "suspended")
                         .withAccess(Route.Access.PEER_OR_OPERATOR),
+                Route.of("GET /v1/issuers/{issuer}/users/{subject}", BackEndRoutes::getUser),
                 Route.of("DELETE /v1/issuers/{issuer}/users/{subject}", BackEndRoutes::eraseUser)
                         .withAccess(Route.Access.PEER_OR_OPERATOR),
                 Route.of("PUT /v1/peers/{peer}/suspension", exchange -> suspend(exchange, true))
@@ -60,6 +62,22 @@ public final class BackEndRoutes {
         return exchange.callIdempotent(
                         exchange.isOperator() ? Operations.PUT_ANY_USER : Operations.PUT_USER, request::build)
                 .thenApply(BackEndRoutes::user);
+    }
+
+    private static CompletableFuture<Reply> getUser(Exchange exchange) {
+        GetUserRequest request = GetUserRequest.newBuilder()
+                .setIssuer(exchange.path("issuer"))
+                .setSubject(exchange.path("subject"))
+                .build();
+        return exchange.call(Operations.GET_USER, request)
+                .thenApply(user -> Reply.ok(Json.object(
+                        "name", user.getName(),
+                        "display_name", user.getProfile().getDisplayName(),
+                        "description", user.getProfile().getDescription(),
+                        "tags", Json.array(user.getProfile().getTagsList(), tag -> tag),
+                        "listed", user.getProfile().getListed(),
+                        "suspended", user.getSuspended(),
+                        "erased", user.getErased())));
     }
 
     private static CompletableFuture<Reply> suspend(Exchange exchange, boolean suspended) {

@@ -32,7 +32,9 @@ public final class TimelineRoutes {
         return List.of(
                 Route.of("GET" + MESSAGES, TimelineRoutes::history).withQuery("before", "after", "states", "limit"),
                 Route.of("GET" + MESSAGES + "/{n}", TimelineRoutes::message).withQuery("states"),
-                Route.of("PATCH" + MESSAGES + "/{n}", TimelineRoutes::edit).withRawBody(),
+                Route.of("PATCH" + MESSAGES + "/{n}", TimelineRoutes::edit)
+                        .withQuery("version")
+                        .withRawBody(),
                 Route.of("PUT" + MESSAGES + "/{n}/reactions/{key}", exchange -> react(exchange, false)),
                 Route.of("DELETE" + MESSAGES + "/{n}/reactions/{key}", TimelineRoutes::unreact)
                         .withQuery("all"),
@@ -100,13 +102,18 @@ public final class TimelineRoutes {
                 .setBody(exchange.body())
                 .setContentType(declared.orElse(fallback))
                 .setKeepContentType(declared.isEmpty())
+                .setVersion(exchange.query().number("version").orElse(0L))
                 .build();
         return exchange.callIdempotent(Operations.EDIT_MESSAGE, () -> request)
                 .thenApply(edited -> Reply.ok(Json.object(
                         "id",
                         MessageJson.id(edited.getConversation(), request.getSequence()),
                         "edited_at",
-                        Json.time(edited.getEditedAtMs()))));
+                        Json.time(edited.getEditedAtMs()),
+                        "version",
+                        edited.getVersion() == 0 ? Optional.empty() : Optional.of(edited.getVersion()),
+                        "ignored",
+                        Json.ifTrue(edited.getIgnored()))));
     }
 
     private static CompletableFuture<Reply> unreact(Exchange exchange) {

@@ -1,12 +1,11 @@
-package io.peerlink.server.edge.protocol;
+package io.peerlink.text;
 
 import com.google.protobuf.ByteString;
-import io.peerlink.text.StableNfc;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** The rules for the key of a reaction. Explicit ranges give every JVM the same result. */
-final class KeyText {
+public final class KeyText {
     private static final int BYTES_MAX = 64;
 
     /** A URL path cannot carry one or two dots as a segment. U+FFFD shows that a decoder has already lost the original text. */
@@ -30,13 +29,13 @@ final class KeyText {
 
     private KeyText() {}
 
-    static boolean isValid(String key) {
+    public static boolean isValid(String key) {
         return ByteString.copyFromUtf8(key).size() <= BYTES_MAX
                 && KEY.matcher(key).matches();
     }
 
     /** Normalizes a valid key, and removes its stray invisible characters. Omits a step that would make the key invalid, such as empty. */
-    static String normalize(String key) {
+    public static String normalize(String key) {
         String stripped = withoutStrays(key);
         return Stream.of(StableNfc.normalize(stripped), stripped)
                 .filter(KeyText::isValid)

@@ -1,4 +1,4 @@
-package io.peerlink.server.edge.protocol;
+package io.peerlink.text;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

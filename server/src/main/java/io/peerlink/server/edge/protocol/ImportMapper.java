@@ -1,0 +1,124 @@
+package io.peerlink.server.edge.protocol;
+
+import io.peerlink.log.v1.BackEndCommand;
+import io.peerlink.log.v1.Command;
+import io.peerlink.protocol.v1.Error;
+import io.peerlink.protocol.v1.ErrorCode;
+import io.peerlink.protocol.v1.ImportMessagesRequest;
+import io.peerlink.protocol.v1.ImportMessagesResponse;
+import io.peerlink.protocol.v1.ImportedMessage;
+import io.peerlink.protocol.v1.Send;
+import io.peerlink.server.config.Issuer;
+import io.peerlink.server.config.ServerConfig;
+import io.peerlink.server.edge.auth.Principal;
+import io.peerlink.statemachine.Outcome;
+import io.peerlink.statemachine.Rejection;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+
+/** Validates imports and builds their commands. Invalid input throws {@link RouterException}, whose message names the position of the fault. */
+public final class ImportMapper {
+    public static final int BYTES_MAX = 1 << 20;
+    private static final int MESSAGES_MAX = 1_000;
+    /** Allows for a wrong time zone, but not for a wrong unit. */
+    private static final long AHEAD_MS_MAX = Duration.ofDays(1).toMillis();
+
+    private final ServerConfig.Limits limits;
+    private final BooleanSupplier storageLow;
+    private final LongSupplier clockMs;
+
+    ImportMapper(ServerConfig.Limits limits, BooleanSupplier storageLow, LongSupplier clockMs) {
+        this.limits = limits;
+        this.storageLow = storageLow;
+        this.clockMs = clockMs;
+    }
+
+    /** @param sender returns the peer name of a message's sender, or throws */
+    public Command command(
+            Principal caller, Issuer issuer, ImportMessagesRequest request, Function<ImportedMessage, String> sender) {
+        require(!storageLow.getAsBoolean(), Rejection.STORAGE_LOW);
+        if (request.getMessagesCount() > MESSAGES_MAX) {
+            throw new RouterException(
+                    ErrorCode.BAD_REQUEST,
+                    "too many messages in one import (limit 1,000)",
+                    "split it into several requests");
+        }
+        if (request.getMessagesCount() > 1 && request.getSerializedSize() > BYTES_MAX) {
+            throw new RouterException(
+                    ErrorCode.BODY_TOO_LARGE,
+                    "the import is too large (limit 1 MiB)",
+                    "split it into several requests");
+        }
+        BackEndCommand.ImportMessages.Builder command = BackEndCommand.ImportMessages.newBuilder()
+                .setGroup(Names.require(request.getGroup()))
+                .setAfter(request.getAfter());
+        for (ImportedMessage message : request.getMessagesList()) {
+            try {
+                command.addMessages(imported(message).setSender(sender.apply(message)));
+            } catch (RouterException e) {
+                throw new RouterException(inMessage(command.getMessagesCount(), e.error()));
+            }
+        }
+        return ApplicationMapper.command(
+                Optional.of(caller),
+                BackEndCommand.newBuilder().setIssuer(issuer.name()).setImportMessages(command));
+    }
+
+    /** Adds the zero-based position of a message to an error. */
+    private static Error inMessage(int index, Error error) {
+        return error.toBuilder()
+                .setMessage("messages[" + index + "]: " + error.getMessage())
+                .build();
+    }
+
+    private BackEndCommand.Imported.Builder imported(ImportedMessage message) {
+        if (message.getSentAtMs() <= 0 || message.getSentAtMs() > clockMs.getAsLong() + AHEAD_MS_MAX) {
+            throw new RouterException(
+                    ErrorCode.BAD_REQUEST,
+                    "sent_at must be after the start of 1970, and at most one day ahead",
+                    "check the unit and the column of the time");
+        }
+        Send metadata = Send.newBuilder()
+                .addAllHeaders(message.getHeadersList())
+                .setInReplyTo(message.getInReplyTo())
+                .build();
+        if (message.getRetracted() && (!message.getBody().isEmpty() || MetadataMapper.isPresent(metadata))) {
+            throw new RouterException(
+                    ErrorCode.BAD_REQUEST,
+                    "a retracted message cannot have a body, headers or in_reply_to",
+                    "give only its sender and its time");
+        }
+        require(message.getBody().size() <= limits.bodyBytes(), Rejection.BODY_TOO_LARGE);
+        require(RequestMapper.isContentType(message.getContentType()), Rejection.BAD_CONTENT_TYPE);
+        MetadataMapper.fault(metadata).ifPresent(fault -> require(false, fault));
+        return BackEndCommand.Imported.newBuilder()
+                .setSentAtMs(message.getSentAtMs())
+                .setBody(message.getBody())
+                .setContentType(message.getRetracted() ? "" : message.getContentType())
+                .setMetadata(MetadataMapper.encode(metadata))
+                .setRetracted(message.getRetracted());
+    }
+
+    private void require(boolean condition, Rejection otherwise) {
+        if (!condition) {
+            throw new RouterException(ErrorMapper.error(otherwise, limits));
+        }
+    }
+
+    public static ImportMessagesResponse response(Outcome.Imported outcome) {
+        long last = outcome.lastSequence();
+        if (!outcome.applied()) {
+            throw new RouterException(ErrorMapper.error(
+                            ErrorCode.IMPORT_MISMATCH,
+                            "after must be the group's last number, which is " + last,
+                            "continue with the message after that number")
+                    .toBuilder()
+                    .setLast(last)
+                    .build());
+        }
+        return ImportMessagesResponse.newBuilder().setLast(last).build();
+    }
+}
