@@ -1,10 +1,17 @@
+import { Follower } from "./follow.js";
 import { checkedSegment, retentionOf } from "./options.js";
 import { reportUnknown } from "./unknown-options.js";
 import { Webhook } from "./webhooks.js";
 
-/** @import { AddedMembers, GroupInfo } from "./results.js" */
+/** @import { AddedMembers, FeedPage, GroupInfo, IssuerUser } from "./results.js" */
 
 /** @typedef {{display_name?: string, description?: string, tags?: string[], listed?: boolean}} UserProfile */
+
+/**
+ * `sender` is a user's subject or peer name, or the back end's name. A message needs either `text` or `body_base64`, unless it is `retracted`.
+ * @typedef {{sender: string, sent_at: string | Date, text?: string, body_base64?: string, content_type?: string,
+ *     headers?: Record<string, string>, in_reply_to?: string, retracted?: boolean}} ImportedMessage
+ */
 
 /** Manages the users and groups of a JWT issuer. Get it from `http.backEnd(issuer)`. An operator must have granted the issuer to this peer. */
 export class BackEnd {
@@ -34,6 +41,14 @@ export class BackEnd {
   async putUser(subject, { display_name, description, tags, listed, suspended, ...unknown } = {}) {
     reportUnknown("putUser", unknown);
     return this.#http.request("PUT", this.#user(subject), { json: { display_name, description, tags, listed, suspended } });
+  }
+
+  /**
+   * @param {string} subject or the user's peer name
+   * @returns {Promise<IssuerUser>}
+   */
+  async getUser(subject) {
+    return this.#http.request("GET", this.#user(subject));
   }
 
   /**
@@ -75,6 +90,43 @@ export class BackEnd {
    */
   groups(page) {
     return this.#http.request("GET", `${this.#path}/groups`, { query: page });
+  }
+
+  /**
+   * Appends messages with their original senders and times to a managed group that shares its history and has never had a member.
+   * After IMPORT_MISMATCH or OUTCOME_UNKNOWN, continue after the `last` of `feed({group})`.
+   * @param {string} group
+   * @param {number} after must be the group's last sequence, which is 0 for an empty group
+   * @param {ImportedMessage[]} messages up to 1,000, with up to 1 MiB of JSON
+   * @returns {Promise<{last: number}>}
+   */
+  async importMessages(group, after, messages) {
+    return this.#http.request("POST", `${this.#path}/groups/${checkedSegment("group", group)}/import`, { json: { after, messages } });
+  }
+
+  /**
+   * Reads one page of the feed of changed groups. Most programs use `follow` instead.
+   * @param {import("./http.js").Page & {waitMs?: number, group?: string}} [query] `after` is the previous page's `cursor`, or "now"
+   * @returns {Promise<FeedPage>}
+   */
+  feed({ waitMs, ...query } = {}) {
+    return this.#http.request("GET", `${this.#path}/changes`, waitMs ? { query: { ...query, wait: `${waitMs}ms` }, timeoutMs: waitMs + 15_000 } : { query });
+  }
+
+  /**
+   * Calls the handler for everything that happens in the issuer's managed groups, one event at a time, at least once and in order within a
+   * group. With an empty store, it starts with the existing groups and their stored messages. It waits out outages, and resumes after a restore.
+   *
+   * If the handler throws, the promise rejects, and the next call reports the event again. After a temporary `PeerLinkError`, the follower
+   * repeats the handler's call instead.
+   * @param {import("./follow.js").FollowStore} store
+   * @param {(event: import("./follow.js").FollowEvent) => unknown} handler may return a promise
+   * @param {import("./follow.js").FollowOptions} [options]
+   * @returns {Promise<void>} settles when the follower has ended and saved its position
+   */
+  async follow(store, handler, { signal, untilCaughtUp, onRetry, ...unknown } = {}) {
+    reportUnknown("follow", unknown);
+    return new Follower(this.#http, `${this.#path}/changes`, store, handler, { signal, untilCaughtUp, onRetry }).run();
   }
 
   /** @param {string} subject */

@@ -44,6 +44,13 @@ export { HttpApi } from "./http.js";
 /** @typedef {import("./results.js").DeadLetter} DeadLetter */
 /** @typedef {import("./back-end.js").BackEnd} BackEnd */
 /** @typedef {import("./back-end.js").UserProfile} UserProfile */
+/** @typedef {import("./back-end.js").ImportedMessage} ImportedMessage */
+/** @typedef {import("./results.js").IssuerUser} IssuerUser */
+/** @typedef {import("./results.js").FeedEntry} FeedEntry */
+/** @typedef {import("./results.js").FeedPage} FeedPage */
+/** @typedef {import("./follow.js").FollowEvent} FollowEvent */
+/** @typedef {import("./follow.js").FollowOptions} FollowOptions */
+/** @typedef {import("./follow.js").FollowStore} FollowStore */
 /** @typedef {import("./webhooks.js").Webhook} Webhook */
 /** @typedef {import("./webhooks.js").WebhookMode} WebhookMode */
 /** @typedef {import("./webhooks.js").WebhookOptions} WebhookOptions */

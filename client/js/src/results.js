@@ -22,7 +22,9 @@
  * @property {string} [body_base64] present unless the body is exactly `text` in UTF-8
  * @property {boolean} [retracted]
  * @property {boolean} [withheld] it was edited after this peer left the group, so its body is empty
+ * @property {boolean} [imported] a back end imported it, and `sent_at` is its original time
  * @property {string} [edited_at]
+ * @property {number} [version] the highest version that an edit has named
  * @property {Reaction[]} [reactions]
  * @property {StateCounts} [states] on request, for this peer's messages
  */
@@ -100,6 +102,7 @@
  */
 
 /** @typedef {{peer: string, display_name?: string, since: string, role: Role}} Member */
+/** @typedef {{name: string, display_name: string, description: string, tags: string[], listed: boolean, suspended: boolean, erased: boolean}} IssuerUser */
 /** @typedef {{group: string, invited_by: string, at: string}} Invitation */
 /** @typedef {{id: string, scopes: Scope[], created_at: string, expires_at: string | null, label: string}} TokenInfo */
 
@@ -115,6 +118,19 @@
  *     failed_total: number, expired_total: number, cancelled_total: number, oldest_ready_at: string | null, retention_ms?: number,
  *     blocked?: number, on_dead?: "continue" | "block"}} QueueInfo
  */
+
+/**
+ * @typedef {object} FeedEntry
+ * @property {string} group
+ * @property {number} last the sequence of its last message
+ * @property {string} revision if it equals the reader's, no stored message has changed
+ * @property {number} trimmed_up_to
+ * @property {boolean} deleted
+ * @property {boolean} history_deleted
+ * @property {string} settings_revision changes with the settings and the members, and with the deletion
+ */
+
+/** @typedef {{groups: FeedEntry[], cursor: string, more: boolean}} FeedPage */
 
 /** @typedef {StoredMessage & JobStatus & {bytes: number}} ListedJob */
 /** @typedef {StoredMessage & {reason: string, attempts: number, worker: string, failed_at: string}} DeadLetter */

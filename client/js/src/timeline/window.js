@@ -6,7 +6,7 @@ import { fromJson, parseId } from "../messages.js";
  * A message that the routers have accepted. The object is replaced when the message changes. It is `changing` while it shows
  * a change that the routers have yet to apply, and has an `error` if they refused one.
  * @typedef {Omit<import("../messages.js").Content, "expiresAt"> & {key: string, pending: false, retracted: boolean, withheld: boolean,
- *     reactions: Reaction[], states: StateCounts | undefined, changing: boolean,
+ *     imported: boolean, reactions: Reaction[], states: StateCounts | undefined, changing: boolean,
  *     error: import("../errors.js").PeerLinkError | undefined}} TimelineMessage
  */
 
@@ -135,9 +135,9 @@ export class MessageWindow {
  */
 function entryOf(json, known) {
   if (known && JSON.stringify(known.json) === JSON.stringify(json)) return known;
-  const { id: key, retracted = false, withheld = false, reactions = [], states } = json;
+  const { id: key, retracted = false, withheld = false, imported = false, reactions = [], states } = json;
   const content = fromJson(json);
   /** @type {TimelineMessage} */
-  const message = { ...content, key, pending: false, retracted, withheld, reactions, states, changing: false, error: undefined };
+  const message = { ...content, key, pending: false, retracted, withheld, imported, reactions, states, changing: false, error: undefined };
   return { sequence: content.sequence, json, message };
 }

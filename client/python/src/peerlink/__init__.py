@@ -1,16 +1,19 @@
 """A client for the PeerLink message router. `Client` blocks, and `AsyncClient` is for asyncio."""
 
-from . import results
+from . import events, results
 from ._async_client import AsyncClient
 from ._categories import ErrorCategory
 from ._client import Client
 from ._errors import NoReplyError, OutcomeUnknownError, PeerLinkError, Reject, Retry
+from ._stores import FileStore, FollowStore
 from ._types import Job, Json, Message, Page, Reaction, Recipient, Scheduled, Sent, Status
 
 __all__ = [
     "AsyncClient",
     "Client",
     "ErrorCategory",
+    "FileStore",
+    "FollowStore",
     "Job",
     "Json",
     "Message",
@@ -25,5 +28,6 @@ __all__ = [
     "Scheduled",
     "Sent",
     "Status",
+    "events",
     "results",
 ]

@@ -13,13 +13,16 @@ from ._back_end import BackEndCalls
 from ._chat import ChatCalls
 from ._consumer import LOG, Consumer, StopSignal
 from ._durations import Duration, seconds
+from ._follower import Follower
 from ._groups import GroupCalls
 from ._handlers import Attempt, on_event_loop
 from ._listener import Listener
 from ._messages import MessageCalls
+from ._stores import FollowStore
 from ._transport import Settings, Transport
 from ._types import Job, Json, Message
 from ._worker import Worker
+from .events import Event
 
 
 class AsyncClient(MessageCalls, ChatCalls, GroupCalls, AccountCalls, BackEndCalls):
@@ -61,9 +64,9 @@ class AsyncClient(MessageCalls, ChatCalls, GroupCalls, AccountCalls, BackEndCall
         await self._transport.close()
 
     def stop(self) -> None:
-        """Makes `listen` and `work` return once their running handlers have finished. Any thread may call it.
+        """Makes `listen`, `work` and `follow` return once their running handlers have finished. Any thread may call it.
 
-        They can then be called again. If neither is running, the stop applies to the next call.
+        They can then be called again. If none is running, the stop applies to the next call.
         """
         self._stop.set()
 
@@ -122,6 +125,21 @@ class AsyncClient(MessageCalls, ChatCalls, GroupCalls, AccountCalls, BackEndCall
         if limit is not None and not 0 < limit <= 365 * 86_400:
             raise ValueError("time_limit must be positive and at most 365 days")
         await self._consume(lambda consumer: Worker(consumer, queue, handler, limit, instance).run(concurrency))
+
+    async def follow(
+        self, issuer: str, store: FollowStore, handler: Callable[[Event], object], *, until_caught_up: bool = False
+    ) -> None:
+        """Reports everything that happens in the issuer's managed groups until `stop`, as its back end.
+
+        The handler gets one of the `events` at a time, at least once and in order within a group. With an empty store, it first
+        gets the existing groups and their stored messages. If it raises, so does this call, and the next one reports the event
+        again. After a temporary PeerLinkError, the handler's call is repeated instead. The call waits out outages, unless
+        `until_caught_up` makes it return once it has reported everything that happened before.
+        """
+        await self._follow(issuer, store, on_event_loop(handler), until_caught_up)
+
+    async def _follow(self, issuer: str, store: FollowStore, handler: Attempt[Event], until_caught_up: bool) -> None:
+        await self._consume(lambda consumer: Follower(consumer, issuer, store, handler, until_caught_up).run())
 
     async def _consume(self, loop: Callable[[Consumer], Awaitable[None]]) -> None:
         if self._closed:

@@ -3,8 +3,10 @@
 from typing import Literal
 
 from . import results
+from ._durations import Duration, seconds
 from ._groups import Retention, group_settings
 from ._transport import Transport, segment
+from ._types import Json
 
 
 class BackEndCalls:
@@ -30,6 +32,10 @@ class BackEndCalls:
             fields={"display_name": display_name, "listed": listed, "suspended": suspended},
             repeatable=True,
         )
+
+    async def get_user(self, issuer: str, subject: str) -> results.IssuerUser:
+        """Describes a user, given its subject or its peer name. Fails with UNKNOWN_NAME."""
+        return await self._transport.typed(results.IssuerUser, "GET", f"/issuers/{segment(issuer)}/users/{segment(subject)}")
 
     async def erase_user(self, issuer: str, subject: str) -> None:
         """Erases a user permanently, as the issuer's back end."""
@@ -82,3 +88,20 @@ class BackEndCalls:
         return await self._transport.typed(
             results.ManagedGroupPage, "GET", f"/issuers/{segment(issuer)}/groups", query={"after": after, "limit": limit}
         )
+
+    async def import_messages(self, issuer: str, group: str, after: int, messages: list[Json]) -> int:
+        """Appends up to 1,000 messages to a managed group that has never had a member, and returns its last number.
+
+        Each has `sender`, `sent_at` in RFC 3339, and `text` or `body_base64`. `after` must be the group's last number. After
+        IMPORT_MISMATCH, that number is in the error's `problem["last"]`.
+        """
+        path = f"/issuers/{segment(issuer)}/groups/{segment(group)}/import"
+        return int((await self._transport.request("POST", path, fields={"after": after, "messages": messages}))["last"])
+
+    async def feed(
+        self, issuer: str, *, after: str | None = None, limit: int | None = None, wait: Duration = 0, group: str | None = None
+    ) -> results.FeedPage:
+        """Reads one page of the feed of changed groups. `after` takes a `cursor` or "now". Most programs use `follow` instead."""
+        query = {"after": after, "limit": limit, "wait": f"{round(seconds(wait) * 1000)}ms", "group": group}
+        path = f"/issuers/{segment(issuer)}/changes"
+        return await self._transport.typed(results.FeedPage, "GET", path, query=query, wait=seconds(wait))

@@ -52,15 +52,17 @@ class ChatCalls:
         query = {"since": since, "limit": limit}
         return Page._of(await self._transport.request("GET", f"/conversations/{segment(name)}/changes", query=query))
 
-    async def edit(self, id: str, body: Body, *, content_type: str | None = None) -> datetime | None:
+    async def edit(self, id: str, body: Body, *, content_type: str | None = None, version: int | None = None) -> datetime | None:
         """Replaces the body of this peer's message, and returns its `edited_at`. Fails with NOT_EDITABLE.
 
         Text and bytes keep the message's content type by default, but text that cannot be of that type becomes
         text/plain. A dict or a list makes it application/json. The message keeps its headers.
+        The routers ignore an edit whose `version` is not above the message's, so a late request cannot undo a newer edit.
         """
         content, default_type = encode(body)
         given = content_type or (None if isinstance(body, str | bytes) else default_type)
-        patch = partial(self._transport.request, "PATCH", message_path(id), body=content, repeatable=True)
+        query = {"version": version}
+        patch = partial(self._transport.request, "PATCH", message_path(id), query=query, body=content, repeatable=True)
         try:
             edited = await patch(headers={"Content-Type": given} if given else {})
         except PeerLinkError as error:

@@ -13,7 +13,9 @@ from ._async_client import AsyncClient
 from ._durations import Duration
 from ._handlers import HandlerThreads
 from ._loop_thread import LoopThread
+from ._stores import FollowStore
 from ._types import Job, Json, Message
+from .events import Event
 
 P = ParamSpec("P")
 T = TypeVar("T")
@@ -52,7 +54,7 @@ class Client:
         self._loop.close(self._async.close())
 
     def stop(self) -> None:
-        """Makes `listen` and `work` return once their running handlers have finished. A signal handler may call it."""
+        """Makes `listen`, `work` and `follow` return once their running handlers have finished. A signal handler may call it."""
         self._async.stop()
 
     def listen(
@@ -79,6 +81,13 @@ class Client:
         """Like `AsyncClient.work`. The handlers run on other threads. Ctrl-C stops the client, and is raised afterwards."""
         with HandlerThreads(concurrency) as threads:
             self._serve(functools.partial(self._async._work, queue, threads.wrap(handler), concurrency, time_limit, instance))
+
+    def follow(
+        self, issuer: str, store: FollowStore, handler: Callable[[Event], object], *, until_caught_up: bool = False
+    ) -> None:
+        """Like `AsyncClient.follow`. The handler and the store run on two other threads, but never at the same time."""
+        with HandlerThreads(1) as thread:
+            self._serve(functools.partial(self._async._follow, issuer, store, thread.wrap(handler), until_caught_up))
 
     def _serve(self, loop: Callable[[], Coroutine[Any, Any, None]]) -> None:
         """Runs the loop. If a signal handler raises, or the program exits under a daemon thread, running handlers finish."""
@@ -182,3 +191,6 @@ class Client:
     put_group = _blocking(AsyncClient.put_group)
     delete_group = _blocking(AsyncClient.delete_group)
     managed_groups = _blocking(AsyncClient.managed_groups)
+    get_user = _blocking(AsyncClient.get_user)
+    import_messages = _blocking(AsyncClient.import_messages)
+    feed = _blocking(AsyncClient.feed)

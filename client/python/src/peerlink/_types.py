@@ -26,7 +26,8 @@ class Message:
     """A received or stored message. `text` is None if the body is not valid in its charset.
 
     Only the history and its changes have `reactions`. On request, `states` counts the recipients of this peer's messages.
-    A `withheld` message was edited after this peer left its group, and has an empty body.
+    A `withheld` message was edited after this peer left its group, and has an empty body. An `imported` one has its
+    original `sent_at`. `version` is the highest version that an edit has named.
     """
 
     id: str
@@ -46,6 +47,8 @@ class Message:
     states: dict[str, int] = field(default_factory=dict, kw_only=True)
     order_key: str | None = field(default=None, kw_only=True)
     withheld: bool = field(default=False, kw_only=True)
+    imported: bool = field(default=False, kw_only=True)
+    version: int = field(default=0, kw_only=True)
 
     @property
     def sequence(self) -> int:
@@ -71,6 +74,8 @@ class Message:
             body=base64.b64decode(item["body_base64"]) if "body_base64" in item else item["text"].encode(),
             retracted=item.get("retracted", False),
             withheld=item.get("withheld", False),
+            imported=item.get("imported", False),
+            version=item.get("version", 0),
             attempt=item.get("attempt", 1),
             edited_at=datetime.fromisoformat(item["edited_at"]) if item.get("edited_at") else None,
             reactions=[Reaction(each["key"], each["count"], each["mine"]) for each in item.get("reactions", [])],

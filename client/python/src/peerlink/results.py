@@ -171,6 +171,8 @@ class ListedMessage(TypedDict):
     body_base64: NotRequired[str]
     retracted: NotRequired[bool]
     withheld: NotRequired[bool]
+    imported: NotRequired[bool]
+    version: NotRequired[int]
     edited_at: NotRequired[str]
     reactions: NotRequired[list[ListedReaction]]
     states: NotRequired[dict[str, int]]
@@ -231,6 +233,22 @@ class DeadLetterPage(TypedDict):
     more: bool
 
 
+class FeedEntry(TypedDict):
+    group: str
+    last: int
+    revision: str
+    trimmed_up_to: int
+    deleted: bool
+    history_deleted: bool
+    settings_revision: str
+
+
+class FeedPage(TypedDict):
+    groups: list[FeedEntry]
+    cursor: str
+    more: bool
+
+
 class ListedGroup(TypedDict):
     group: str
     private: NotRequired[bool]
@@ -259,6 +277,16 @@ class Invitation(TypedDict):
 class InvitationPage(TypedDict):
     invitations: list[Invitation]
     more: bool
+
+
+class IssuerUser(TypedDict):
+    name: str
+    display_name: str
+    description: str
+    tags: list[str]
+    listed: bool
+    suspended: bool
+    erased: bool
 
 
 class ManagedGroupPage(TypedDict):

@@ -1,14 +1,20 @@
 package io.peerlink.client;
 
+import io.peerlink.client.outbox.RecentRequests;
 import io.peerlink.client.session.GroupMapper;
 import io.peerlink.client.session.Queries;
 import io.peerlink.client.session.Rpc;
 import io.peerlink.protocol.v1.AddMembersRequest;
 import io.peerlink.protocol.v1.EraseUserRequest;
+import io.peerlink.protocol.v1.GetUserRequest;
+import io.peerlink.protocol.v1.ImportMessagesRequest;
+import io.peerlink.protocol.v1.ImportMessagesResponse;
 import io.peerlink.protocol.v1.ListManagedGroupsRequest;
 import io.peerlink.protocol.v1.PutUserRequest;
 import io.peerlink.protocol.v1.UserResponse;
+import java.time.Duration;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -45,6 +51,28 @@ public final class BackEnd {
             String subject, String displayName, String description, Collection<String> tags, boolean listed) {
         return put(user(subject)
                 .setProfile(Profile.wire(displayName, description, tags).setListed(listed)));
+    }
+
+    /** Like {@link #putUser(String)}, for a user of whom only the peer name is known, as in an export. The name may be a derived one. */
+    public CompletableFuture<String> putUserByName(String name) {
+        return put(user(name).setByName(true));
+    }
+
+    /** Describes a user, given its subject or its peer name. Fails with UNKNOWN_NAME if the issuer has no such user. */
+    public CompletableFuture<IssuerUser> getUser(String subject) {
+        return queries.call(
+                        Rpc.GET_USER,
+                        GetUserRequest.newBuilder()
+                                .setIssuer(issuer)
+                                .setSubject(subject)
+                                .build())
+                .thenApply(user -> new IssuerUser(
+                        user.getName(),
+                        user.hasProfile()
+                                ? Optional.of(Profile.of(user.getName(), user.getProfile()))
+                                : Optional.empty(),
+                        user.getSuspended(),
+                        user.getErased()));
     }
 
     /**
@@ -124,6 +152,74 @@ public final class BackEnd {
                 .setPageSize(Reads.pageSize(limit))
                 .build();
         return queries.call(Rpc.LIST_MANAGED_GROUPS, request).thenApply(GroupMapper::page);
+    }
+
+    /**
+     * The routers' limits on how long managed groups keep their messages.
+     *
+     * @param byDefault the retention of a group that has none of its own
+     * @param max the longest retention that a group can have of its own
+     */
+    public record Retention(Duration byDefault, Duration max) {}
+
+    /** Returns the routers' limits on the retention. Routers before version 0.6.0 cause UPGRADE_PENDING. */
+    public CompletableFuture<Retention> retention() {
+        return queries.call(
+                        Rpc.LIST_MANAGED_GROUPS,
+                        ListManagedGroupsRequest.newBuilder()
+                                .setIssuer(issuer)
+                                .setPageSize(1)
+                                .build())
+                .thenApply(page -> {
+                    if (page.getDefaultRetentionMs() == 0) {
+                        throw RecentRequests.upgradePending();
+                    }
+                    return new Retention(
+                            Duration.ofMillis(page.getDefaultRetentionMs()),
+                            Duration.ofMillis(page.getMaxRetentionMs()));
+                });
+    }
+
+    /**
+     * Appends messages with their original senders and times to a managed group, all or none. The group must share its history, and must never
+     * have had a member (NOT_IMPORTABLE). The messages therefore have no recipients.
+     *
+     * <p>After IMPORT_MISMATCH or OUTCOME_UNKNOWN, continue after the last sequence in {@link Feed#entry}.
+     *
+     * @param after must be the group's last sequence, which is 0 for an empty group
+     * @param messages up to 1,000, with up to 1 MiB in total
+     * @return the group's last sequence afterwards
+     */
+    public CompletableFuture<Long> importMessages(String group, long after, List<ImportedMessage> messages) {
+        ImportMessagesRequest.Builder request = ImportMessagesRequest.newBuilder()
+                .setIssuer(issuer)
+                .setGroup(group)
+                .setAfter(after);
+        messages.forEach(message -> request.addMessages(message.wire()));
+        return ImportedMessage.sizeFault(request.build())
+                .<CompletableFuture<Long>>map(CompletableFuture::failedFuture)
+                .orElseGet(() ->
+                        queries.call(Rpc.IMPORT_MESSAGES, request.build()).thenApply(ImportMessagesResponse::getLast));
+    }
+
+    /** Returns the feed of the issuer's changed groups, on which {@link #follow} is built. */
+    public Feed feed() {
+        return new Feed(issuer, queries);
+    }
+
+    /**
+     * Calls the handler for everything that happens in the issuer's managed groups, at least once and in order within a group. With an empty
+     * store, it starts with the existing groups and their stored messages. It waits out any outage. Needs {@link TokenScope#RECEIVE}.
+     *
+     * <p>A restore from a backup ends every client with CLUSTER_CHANGED. Follow again with a new client and the same store.
+     */
+    public Follower follow(FollowStore store, FollowHandler handler) {
+        return Follower.start(new FollowLoop(feed(), queries, store, handler, FollowLoop.Mode.FOLLOW));
+    }
+
+    /** Like {@link #follow}, but ends once it has reported everything that happened before this call. An outage ends it with the error. */
+    public Follower catchUp(FollowStore store, FollowHandler handler) {
+        return Follower.start(new FollowLoop(feed(), queries, store, handler, FollowLoop.Mode.CATCH_UP));
     }
 
     /** Returns the webhook that reports the unconfirmed messages of all the issuer's users. It can only notify. */

@@ -6,6 +6,7 @@ import io.peerlink.client.session.Rpc;
 import io.peerlink.client.session.ViewMapper;
 import io.peerlink.protocol.v1.ClearReactionRequest;
 import io.peerlink.protocol.v1.ConversationSummary;
+import io.peerlink.protocol.v1.EditMessageResponse;
 import io.peerlink.protocol.v1.GetPresenceRequest;
 import io.peerlink.protocol.v1.GetProfileRequest;
 import io.peerlink.protocol.v1.GetProfileResponse;
@@ -120,6 +121,22 @@ public final class Chat {
      */
     public CompletableFuture<Optional<Instant>> edit(MessageId id, byte[] body, String contentType) {
         return new Edits(client, queries).edit(id, body, contentType, false);
+    }
+
+    /**
+     * Like {@link #edit(MessageId, byte[], String)}, but the routers ignore the edit unless its version is above the message's. A late request
+     * therefore cannot undo a newer edit. Routers before version 0.6.0 cause UPGRADE_PENDING.
+     *
+     * @param version from 1 to 2<sup>53</sup> - 1, such as a counter or the time in milliseconds
+     * @return the message's {@link HistoryMessage#version} afterwards, which is higher than this one if a newer edit came first
+     */
+    public CompletableFuture<Long> edit(MessageId id, byte[] body, String contentType, long version) {
+        if (version < 1) {
+            throw new IllegalArgumentException("the version must be positive: " + version);
+        }
+        return new Edits(client, queries)
+                .edit(id, body, contentType, false, version)
+                .thenApply(EditMessageResponse::getVersion);
     }
 
     /**

@@ -6,6 +6,7 @@ import io.peerlink.client.session.Queries;
 import io.peerlink.client.session.Rpc;
 import io.peerlink.client.session.ViewMapper;
 import io.peerlink.protocol.v1.EditMessageRequest;
+import io.peerlink.protocol.v1.EditMessageResponse;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -14,6 +15,12 @@ import java.util.concurrent.CompletableFuture;
 record Edits(SessionClient client, Queries queries) {
     /** @param keepType whether the message keeps its type; {@code contentType} then serves only routers that cannot keep it */
     CompletableFuture<Optional<Instant>> edit(MessageId id, byte[] body, String contentType, boolean keepType) {
+        return edit(id, body, contentType, keepType, 0).thenApply(edited -> ViewMapper.time(edited.getEditedAtMs()));
+    }
+
+    /** @param version 0 for none */
+    CompletableFuture<EditMessageResponse> edit(
+            MessageId id, byte[] body, String contentType, boolean keepType, long version) {
         // The limits are those of a send. An edit has no recipient, so any valid name serves.
         Optional<PeerLinkException> invalid = client.validate(OutgoingMessage.bytes(client.name(), body, contentType));
         if (invalid.isPresent()) {
@@ -25,10 +32,9 @@ record Edits(SessionClient client, Queries queries) {
                 .setBody(ByteString.copyFrom(body))
                 .setContentType(contentType)
                 .setKeepContentType(keepType)
+                .setVersion(version)
                 .build();
-        return requirePlain(id)
-                .thenCompose(plain -> queries.call(Rpc.EDIT_MESSAGE, request))
-                .thenApply(edited -> ViewMapper.time(edited.getEditedAtMs()));
+        return requirePlain(id).thenCompose(plain -> queries.call(Rpc.EDIT_MESSAGE, request));
     }
 
     private CompletableFuture<Void> requirePlain(MessageId id) {

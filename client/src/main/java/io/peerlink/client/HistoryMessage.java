@@ -86,6 +86,16 @@ public final class HistoryMessage {
         return ViewMapper.time(run.getEditedAtMs());
     }
 
+    /** Returns true if a back end imported the message. It then has its original {@link #sentAt}, and cannot be edited. */
+    public boolean isImported() {
+        return run.getImported();
+    }
+
+    /** Returns the highest {@linkplain Chat#edit(MessageId, byte[], String, long) version} that an edit has named, or 0. */
+    public long version() {
+        return run.getVersion();
+    }
+
     /** Returns the reactions in the order of their first use. Only the history and its changes have them. */
     public List<Reaction> reactions() {
         return run.getReactionsList().stream()

@@ -1,10 +1,12 @@
 package io.peerlink.client;
 
+import io.peerlink.client.encryption.Opener;
 import io.peerlink.client.session.Queries;
 import io.peerlink.client.session.Rpc;
 import io.peerlink.protocol.v1.ListFailureReasonsRequest;
 import io.peerlink.protocol.v1.ListGroupsRequest;
 import io.peerlink.protocol.v1.ListInstanceLabelsRequest;
+import io.peerlink.protocol.v1.ListOwnImportsRequest;
 import io.peerlink.protocol.v1.ListOwnReactionsRequest;
 import io.peerlink.protocol.v1.ListScheduledRequest;
 import java.util.List;
@@ -112,6 +114,18 @@ public final class OwnData {
                                         label.getInstance()))
                                 .toList(),
                         page.getCursor()));
+    }
+
+    /** Returns one page of this peer's imported messages in a group, oldest first, even if it cannot read the group. A page before the last can be empty. */
+    public CompletableFuture<Page<HistoryMessage>> importedMessages(String group, String cursor, int limit) {
+        ListOwnImportsRequest request = ListOwnImportsRequest.newBuilder()
+                .setGroup(group)
+                .setAfter(cursor)
+                .setPageSize(Reads.pageSize(limit))
+                .build();
+        return queries.call(Rpc.LIST_OWN_IMPORTS, request)
+                .thenApply(page ->
+                        new Page<>(HistoryMessage.all(page.getMessagesList(), Opener.none()), page.getCursor()));
     }
 
     /** Returns one page of this peer's pending schedules. Needs {@link TokenScope#SEND} and {@link TokenScope#RECEIVE}. */

@@ -199,6 +199,10 @@ final class Reads {
     }
 
     CompletableFuture<List<GroupMember>> members(String group) {
+        return members(queries, group);
+    }
+
+    static CompletableFuture<List<GroupMember>> members(Queries queries, String group) {
         return pages(
                 "",
                 after -> queries.call(

@@ -10,6 +10,7 @@ import io.peerlink.client.identity.Identity;
 import io.peerlink.client.outbox.RecentRequests;
 import io.peerlink.protocol.v1.AccountsGrpc;
 import io.peerlink.protocol.v1.EraseSelfRequest;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Collections;
 import java.util.EnumSet;
@@ -39,6 +40,7 @@ public final class Queries {
     private static final int IN_FLIGHT_MAX = 16;
 
     private static final long RETRY_NANOS = 50_000_000;
+    private static final long POLL_MS_MAX = 60_000;
     /** The errors that are retried. */
     private static final Set<ErrorCode> RETRIED = EnumSet.of(
             ErrorCode.NOT_LEADER,
@@ -81,7 +83,16 @@ public final class Queries {
         return RETRIED.contains(code) || (code == ErrorCode.BAD_TOKEN && credential.isRenewable());
     }
 
-    /** Calls a method that is safe to repeat and is not a long poll. */
+    /** Shortens the wait of a long poll, so that its response arrives before the request timeout. */
+    public int pollMs(Duration wait) {
+        return (int) Math.max(
+                0,
+                Math.min(
+                        Math.min(wait.toMillis(), POLL_MS_MAX),
+                        settings.requestTimeout().toMillis() / 2));
+    }
+
+    /** Calls a method that is safe to repeat. A long poll must wait at most {@link #pollMs}. */
     public <Q, R> CompletableFuture<R> call(Rpc<Q, R> rpc, Q request) {
         return start(rpc, live -> request, answers);
     }

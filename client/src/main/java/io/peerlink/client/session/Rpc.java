@@ -23,6 +23,8 @@ import io.peerlink.protocol.v1.EraseSelfResponse;
 import io.peerlink.protocol.v1.EraseUserRequest;
 import io.peerlink.protocol.v1.ExtendLeaseRequest;
 import io.peerlink.protocol.v1.ExtendLeaseResponse;
+import io.peerlink.protocol.v1.GetFeedRequest;
+import io.peerlink.protocol.v1.GetFeedResponse;
 import io.peerlink.protocol.v1.GetGroupRequest;
 import io.peerlink.protocol.v1.GetHistoryRequest;
 import io.peerlink.protocol.v1.GetHistoryResponse;
@@ -35,8 +37,12 @@ import io.peerlink.protocol.v1.GetProfileResponse;
 import io.peerlink.protocol.v1.GetQueueRequest;
 import io.peerlink.protocol.v1.GetStatusRequest;
 import io.peerlink.protocol.v1.GetStatusResponse;
+import io.peerlink.protocol.v1.GetUserRequest;
+import io.peerlink.protocol.v1.GetUserResponse;
 import io.peerlink.protocol.v1.GroupInfo;
 import io.peerlink.protocol.v1.GroupsGrpc;
+import io.peerlink.protocol.v1.ImportMessagesRequest;
+import io.peerlink.protocol.v1.ImportMessagesResponse;
 import io.peerlink.protocol.v1.LeaseJobsRequest;
 import io.peerlink.protocol.v1.LeaseJobsResponse;
 import io.peerlink.protocol.v1.ListBlockedRequest;
@@ -61,6 +67,8 @@ import io.peerlink.protocol.v1.ListManagedGroupsRequest;
 import io.peerlink.protocol.v1.ListManagedGroupsResponse;
 import io.peerlink.protocol.v1.ListMembersRequest;
 import io.peerlink.protocol.v1.ListMembersResponse;
+import io.peerlink.protocol.v1.ListOwnImportsRequest;
+import io.peerlink.protocol.v1.ListOwnImportsResponse;
 import io.peerlink.protocol.v1.ListOwnReactionsRequest;
 import io.peerlink.protocol.v1.ListOwnReactionsResponse;
 import io.peerlink.protocol.v1.ListPendingRequest;
@@ -139,6 +147,8 @@ public final class Rpc<Q, R> {
             new Rpc<>(QueriesGrpc.getListFailureReasonsMethod());
     public static final Rpc<ListInstanceLabelsRequest, ListInstanceLabelsResponse> LIST_INSTANCE_LABELS =
             new Rpc<>(QueriesGrpc.getListInstanceLabelsMethod());
+    public static final Rpc<ListOwnImportsRequest, ListOwnImportsResponse> LIST_OWN_IMPORTS =
+            new Rpc<>(QueriesGrpc.getListOwnImportsMethod());
 
     public static final Rpc<RotateKeyRequest, RotateKeyResponse> ROTATE_KEY =
             new Rpc<>(AccountsGrpc.getRotateKeyMethod());
@@ -226,6 +236,10 @@ public final class Rpc<Q, R> {
     public static final Rpc<PutGroupRequest, PutGroupResponse> PUT_GROUP = new Rpc<>(BackEndsGrpc.getPutGroupMethod());
     public static final Rpc<ListManagedGroupsRequest, ListManagedGroupsResponse> LIST_MANAGED_GROUPS =
             new Rpc<>(BackEndsGrpc.getListManagedGroupsMethod());
+    public static final Rpc<GetUserRequest, GetUserResponse> GET_USER = new Rpc<>(BackEndsGrpc.getGetUserMethod());
+    public static final Rpc<GetFeedRequest, GetFeedResponse> GET_FEED = new Rpc<>(BackEndsGrpc.getGetFeedMethod());
+    public static final Rpc<ImportMessagesRequest, ImportMessagesResponse> IMPORT_MESSAGES =
+            new Rpc<>(BackEndsGrpc.getImportMessagesMethod());
     public static final Rpc<SetWebhookRequest, WebhookSecret> SET_WEBHOOK =
             new Rpc<>(WebhooksGrpc.getSetWebhookMethod());
     public static final Rpc<WebhookSelection, WebhookInfo> GET_WEBHOOK = new Rpc<>(WebhooksGrpc.getGetWebhookMethod());
