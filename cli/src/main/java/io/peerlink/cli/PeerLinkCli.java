@@ -18,6 +18,7 @@ import io.peerlink.cli.command.peer.EraseCommand;
 import io.peerlink.cli.command.peer.ExportCommand;
 import io.peerlink.cli.command.peer.GroupCommand;
 import io.peerlink.cli.command.peer.HistoryCommand;
+import io.peerlink.cli.command.peer.ImportCommand;
 import io.peerlink.cli.command.peer.KeysCommand;
 import io.peerlink.cli.command.peer.ListenCommand;
 import io.peerlink.cli.command.peer.MuteCommand;
@@ -141,7 +142,8 @@ public final class PeerLinkCli {
                             MuteCommand.class,
                             UnmuteCommand.class)),
             new CommandGroup(
-                    "Services and agents", List.of(QueueCommand.class, WebhookCommand.class, McpCommand.class)),
+                    "Services and agents",
+                    List.of(QueueCommand.class, WebhookCommand.class, McpCommand.class, ImportCommand.class)),
             new CommandGroup(
                     "Your account",
                     List.of(TokenCommand.class, RotateKeyCommand.class, ExportCommand.class, EraseCommand.class)),

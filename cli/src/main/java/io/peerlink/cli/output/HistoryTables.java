@@ -39,6 +39,7 @@ public final class HistoryTables {
                             .with("headers", bodies, Body::headersAsJson)
                             .with("in_reply_to", bodies, Body::inReplyTo)
                             .with("retracted", bodies, body -> body.retracted() ? true : Optional.empty())
+                            .with("imported", messages, message -> message.isImported() ? true : Optional.empty())
                             .with("withheld", bodies, body -> body.withheld() ? true : Optional.empty()),
                     messages,
                     format);

@@ -94,7 +94,7 @@ public final class Printer {
         }
     }
 
-    static String line(JsonObject object) {
+    public static String line(JsonObject object) {
         return TerminalText.escapeJson(GSON.toJson(object));
     }
 

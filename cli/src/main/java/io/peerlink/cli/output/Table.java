@@ -37,7 +37,7 @@ public record Table(List<String> columns, List<List<Object>> rows) {
     }
 
     /** Transposes a one-row table, so that each column becomes a row. JSON keeps the single object. */
-    Table asProperties(OutputFormat format) {
+    public Table asProperties(OutputFormat format) {
         return format == OutputFormat.JSON
                 ? this
                 : new Table(

@@ -12,8 +12,10 @@ import io.peerlink.client.Page;
 import io.peerlink.client.PeerLinkClient;
 import io.peerlink.client.PeerLinkException;
 import io.peerlink.client.QueueInfo;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -22,6 +24,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
@@ -29,14 +32,15 @@ import picocli.CommandLine.Spec;
 /** {@code peerlink export}. */
 @Command(
         name = "export",
-        header = "Write your profile, memberships, schedules and history as JSON lines.",
+        header = "Write your own data, or an issuer's managed groups, as JSON lines.",
         description = {
             "Each line has a type: profile, membership, blocked, invitation, token, webhook, scheduled, message,",
             "muted, reacted, schedule_failed, failure_reason or instance_label. Messages are written newest first.",
             "The history covers your direct conversations, your current groups, and what you sent to queues and to",
             "groups that you have left. Sealed messages are decrypted if this machine has the key.",
             "A token needs the scope receive. The export skips the parts that need another scope, and warns about each.%n",
-            "  peerlink --id alice export > alice.jsonl"
+            "  peerlink --id alice export > alice.jsonl",
+            "  peerlink --id backend export --issuer shop --state shop.state >> shop.jsonl"
         })
 public final class ExportCommand implements Callable<Integer> {
     private static final int PAGE_SIZE = 1_000;
@@ -44,8 +48,14 @@ public final class ExportCommand implements Callable<Integer> {
     @Spec
     private @Nullable CommandSpec spec;
 
+    @ArgGroup(exclusive = false)
+    private @Nullable IssuerExportOptions ofIssuer;
+
     @Override
     public Integer call() throws Exception {
+        if (ofIssuer != null) {
+            return ofIssuer.export(Objects.requireNonNull(spec));
+        }
         return PeerTask.run(Objects.requireNonNull(spec), PeerTask.opening(true), ExportCommand::export);
     }
 
@@ -86,18 +96,20 @@ public final class ExportCommand implements Callable<Integer> {
         };
         forEach(task, cursor -> client.chat().conversations(cursor, PAGE_SIZE), listed);
         task.await(client.chat().conversations("", PAGE_SIZE)).items().forEach(listed);
+        // The oldest message that the history shows in each conversation.
+        Map<String, Long> oldest = new HashMap<>();
         for (String conversation : conversations) {
-            history(task, conversation, out::message);
+            oldest.put(conversation, history(task, conversation, out::message));
         }
         Set<String> others = new LinkedHashSet<>(queues);
         boolean upgraded = addFormerGroups(task, others);
         for (String group : others) {
             if (conversations.add(group)) {
-                history(task, group, message -> {
+                oldest.put(group, history(task, group, message -> {
                     if (message.from().equals(client.name())) {
                         out.message(message);
                     }
-                });
+                }));
             }
         }
         if (upgraded) {
@@ -110,6 +122,7 @@ public final class ExportCommand implements Callable<Integer> {
                 forEach(task, cursor -> client.ownData().failureReasons(conversation, cursor, PAGE_SIZE), out::reason);
             }
             addInstanceLabels(task, others, out);
+            addImportedMessages(task, others, oldest, out);
         }
     }
 
@@ -158,6 +171,23 @@ public final class ExportCommand implements Callable<Integer> {
         }
     }
 
+    /** Imported messages precede every membership, so the history shows them only while the peer is a member. */
+    private static void addImportedMessages(
+            PeerTask task, Set<String> groups, Map<String, Long> oldest, ExportLines out) throws InterruptedException {
+        try {
+            for (String group : groups) {
+                forEach(task, cursor -> task.client().ownData().importedMessages(group, cursor, PAGE_SIZE), message -> {
+                    if (message.id().sequence() < oldest.getOrDefault(group, Long.MAX_VALUE)) {
+                        out.message(message);
+                    }
+                });
+            }
+        } catch (PeerLinkException e) {
+            // Older routers have no imported messages.
+            requireOldRouters(e);
+        }
+    }
+
     private static void requireOldRouters(PeerLinkException failure) {
         if (failure.code() != ErrorCode.UPGRADE_PENDING && failure.code() != ErrorCode.PROTOCOL_VIOLATION) {
             throw failure;
@@ -194,8 +224,10 @@ public final class ExportCommand implements Callable<Integer> {
         } while (!cursor.isEmpty());
     }
 
-    private static void history(PeerTask task, String conversation, Consumer<HistoryMessage> action)
+    /** Returns the sequence of the oldest message, or the highest value if there is none. */
+    private static long history(PeerTask task, String conversation, Consumer<HistoryMessage> action)
             throws InterruptedException {
+        long oldest = Long.MAX_VALUE;
         long before = 0;
         do {
             // A former group is unknown once the messages of the membership are trimmed.
@@ -208,7 +240,9 @@ public final class ExportCommand implements Callable<Integer> {
             for (int i = messages.size() - 1; i >= 0; i--) {
                 action.accept(messages.get(i));
             }
-            before = page.more() && !messages.isEmpty() ? messages.get(0).id().sequence() : 0;
+            oldest = messages.isEmpty() ? oldest : messages.get(0).id().sequence();
+            before = page.more() && !messages.isEmpty() ? oldest : 0;
         } while (before > 0);
+        return oldest;
     }
 }

@@ -1,0 +1,214 @@
+package io.peerlink.cli.transfer;
+
+import io.peerlink.text.Durations;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/** The validated lines of an import, sorted by user and by group. The lines of the file can be in any order. Not thread-safe. */
+public final class ImportFile implements AutoCloseable {
+    private static final int DECLARED = 0;
+    private static final int NAMED = 1;
+    private static final int RECENT_USERS_MAX = 10_000;
+    private static final int BACK_END_NAMES_MAX = 1_000;
+
+    private final Spool users = new Spool(8 << 20);
+    private final Spool rooms = new Spool(32 << 20);
+    private final Progress progress;
+    private final Problems problems;
+    /** Spares the spool most repeated names of a user. */
+    private final Set<String> recentUsers = new HashSet<>();
+
+    private final Set<String> backEndNames = new HashSet<>();
+    /** Each warning by its text, with the first line that it concerns. */
+    private final Map<String, Long> warnings = new LinkedHashMap<>();
+
+    private Numbered<Integer> largestBody = new Numbered<>(0, 0);
+    private Numbered<Duration> longestRetention = new Numbered<>(0, Duration.ZERO);
+    private long userCount;
+    private long undeclaredUsers;
+    private long groupCount;
+    private long groupsWithOwnRetention;
+    private long memberCount;
+    private long messageCount;
+
+    public ImportFile(Progress progress) {
+        this.progress = progress;
+        this.problems = new Problems(progress::note);
+    }
+
+    /** Reads and validates the whole input. Throws {@link CliException} if a line is invalid, or contradicts another one. */
+    public void read(InputStream input) {
+        readLines(input);
+        problems.requireNone();
+        forEachUser(user -> userCount++);
+        for (Spool.Cursor items = rooms.read(); items.peek().isPresent() && !problems.isFull(); ) {
+            Room room = new Room(items, problems);
+            check(room);
+            room.skipMessages();
+        }
+        problems.requireNone();
+        warnings.forEach((warning, line) -> progress.note("warning: " + warning + " (first in line " + line + ")"));
+    }
+
+    private void readLines(InputStream input) {
+        TextLines lines = null;
+        try {
+            lines = new TextLines(input);
+            for (String text = lines.next(); text != null && !problems.isFull(); text = lines.next()) {
+                try {
+                    lines.requireDecoded(text);
+                    if (!text.isBlank()) {
+                        add(lines.number(), LineParser.parse(text), text);
+                    }
+                } catch (InvalidLine e) {
+                    problems.invalid(lines.number(), String.valueOf(e.getMessage()));
+                }
+                progress.report("lines read", lines.number(), 0);
+            }
+        } catch (IOException e) {
+            problems.invalid(
+                    lines == null ? 1 : lines.number(),
+                    e instanceof EOFException ? "the compressed file is cut short" : String.valueOf(e.getMessage()));
+        }
+    }
+
+    private void add(long number, Line line, String text) {
+        if (line instanceof Line.User user) {
+            if (user.backEnd() && backEndNames.add(user.user()) && backEndNames.size() > BACK_END_NAMES_MAX) {
+                throw new InvalidLine("more than 1,000 users have the field back_end");
+            }
+            users.add(new Spool.Key(user.user(), DECLARED, 0, number), text);
+        } else if (line instanceof Line.OfGroup ofGroup) {
+            Room.add(rooms, number, ofGroup, text);
+        }
+        if (line instanceof Line.Member member) {
+            addNamedUser(number, member.user());
+        } else if (line instanceof Line.Message message) {
+            addNamedUser(number, message.sender());
+            int bytes = message.content().map(content -> content.body().size()).orElse(0);
+            largestBody = bytes > largestBody.value() ? new Numbered<>(number, bytes) : largestBody;
+            if (message.hasUnimportedFields()) {
+                warnings.putIfAbsent("reactions and the times of edits are not imported", number);
+            }
+        }
+    }
+
+    private void addNamedUser(long line, String user) {
+        if (recentUsers.size() == RECENT_USERS_MAX) {
+            recentUsers.clear();
+        }
+        if (recentUsers.add(user)) {
+            users.add(new Spool.Key(user, NAMED, 0, line), "");
+        }
+    }
+
+    private void check(Room room) {
+        long line = room.settings().line();
+        Line.Group group = room.settings().value();
+        if (group.deleted()) {
+            warnings.putIfAbsent("deleted groups are not imported", line);
+            return;
+        }
+        groupCount++;
+        memberCount += room.members().size();
+        messageCount += room.messages();
+        group.retention().ifPresent(own -> {
+            groupsWithOwnRetention++;
+            longestRetention =
+                    own.compareTo(longestRetention.value()) > 0 ? new Numbered<>(line, own) : longestRetention;
+        });
+        if (!group.sharedHistory() && room.messages() > 0) {
+            warnings.putIfAbsent(
+                    "groups with messages get a shared history, so that every present and future member can read them",
+                    line);
+        }
+        room.firstLostReply()
+                .ifPresent(reply -> warnings.putIfAbsent(
+                        "in_reply_to is dropped where the group has no message with that id", reply.line()));
+    }
+
+    /** Throws {@link CliException} if a line exceeds a limit of the routers. */
+    public void requireWithin(int bodyBytesMax, Duration retentionMax) {
+        if (largestBody.value() > bodyBytesMax) {
+            problems.invalid(
+                    largestBody.line(),
+                    String.format(
+                            Locale.ROOT,
+                            "the body has %,d bytes (limit %,d; limits.body-bytes)",
+                            largestBody.value(),
+                            bodyBytesMax));
+        }
+        if (longestRetention.value().compareTo(retentionMax) > 0) {
+            problems.invalid(
+                    longestRetention.line(),
+                    "the retention " + Durations.format(longestRetention.value())
+                            + " exceeds the routers' retention.max of " + Durations.format(retentionMax));
+        }
+        problems.requireNone();
+    }
+
+    /** Visits each user once, including those that have no line of their own. The action can throw. */
+    void forEachUser(Consumer<Numbered<Line.User>> action) {
+        undeclaredUsers = 0;
+        for (Spool.Cursor items = users.read(); items.peek().isPresent(); ) {
+            Spool.Item first = items.next();
+            String name = first.key().name();
+            boolean declared = first.key().kind() == DECLARED;
+            Line.User user = declared ? (Line.User) LineParser.parse(first.value()) : Line.User.undeclared(name);
+            while (items.isAt(name)) {
+                Spool.Item other = items.next();
+                if (other.key().kind() == DECLARED
+                        && !LineParser.parse(other.value()).equals(user)) {
+                    problems.invalid(
+                            other.key().line(),
+                            "line " + first.key().line() + " describes the user " + InvalidLine.quote(name)
+                                    + " differently");
+                }
+            }
+            if (!user.backEnd()) {
+                undeclaredUsers += declared ? 0 : 1;
+                action.accept(new Numbered<>(first.key().line(), user));
+            }
+        }
+    }
+
+    /** Visits each group that is not deleted, by name. */
+    void forEachRoom(Consumer<Room> action) {
+        for (Spool.Cursor items = rooms.read(); items.peek().isPresent(); ) {
+            Room room = new Room(items, problems);
+            if (!room.settings().value().deleted()) {
+                action.accept(room);
+            }
+            room.skipMessages();
+        }
+    }
+
+    /** Returns true if a line says that this name stands for the back end. */
+    boolean isBackEnd(String user) {
+        return backEndNames.contains(user);
+    }
+
+    /** The contents of the file, without its deleted groups. */
+    public record Counts(
+            long users, long undeclaredUsers, long groups, long groupsWithOwnRetention, long members, long messages) {}
+
+    public Counts counts() {
+        return new Counts(userCount, undeclaredUsers, groupCount, groupsWithOwnRetention, memberCount, messageCount);
+    }
+
+    @Override
+    public void close() {
+        try (users;
+                rooms) {
+            recentUsers.clear();
+        }
+    }
+}

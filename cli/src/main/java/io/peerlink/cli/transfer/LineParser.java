@@ -1,0 +1,275 @@
+package io.peerlink.cli.transfer;
+
+import com.google.protobuf.ByteString;
+import io.peerlink.client.GroupRole;
+import io.peerlink.client.Profile;
+import io.peerlink.client.encryption.ContentMetadata;
+import io.peerlink.protocol.v1.Header;
+import io.peerlink.text.BodyCharset;
+import io.peerlink.text.Durations;
+import io.peerlink.text.IssuerNames;
+import io.peerlink.text.Times;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Base64;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Parses one line of an import, and applies every limit that does not depend on other lines or on the routers' configuration. Stateless. */
+final class LineParser {
+    private static final List<String> USER = List.of(
+            "subject",
+            "name",
+            "display_name",
+            "description",
+            "tags",
+            "listed",
+            "suspended",
+            "erased",
+            "back_end",
+            "outsider");
+    private static final List<String> GROUP =
+            List.of("group", "title", "retention", "history", "announcements", "deleted");
+    private static final List<String> MEMBER = List.of("group", "user", "role");
+    private static final List<String> MESSAGE = List.of(
+            "group",
+            "id",
+            "sender",
+            "sent_at",
+            "text",
+            "body_base64",
+            "content_type",
+            "headers",
+            "in_reply_to",
+            "retracted",
+            "imported",
+            "edited_at",
+            "reactions");
+    private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,63}");
+    private static final Pattern STRAY = Pattern.compile("[\\p{Cc}\\ufeff]|^\\p{Z}|\\p{Z}$");
+    private static final int BODY_BYTES_MAX = 1 << 20;
+    private static final int ID_LENGTH_MAX = 255;
+
+    private LineParser() {}
+
+    /** @throws InvalidLine with the cause */
+    static Line parse(String text) {
+        LineFields fields = new LineFields(text);
+        String type = fields.text("type").orElseThrow(() -> LineFields.missing("type"));
+        return switch (type) {
+            case "user" -> user(fields);
+            case "group" -> group(fields);
+            case "member" -> member(fields);
+            case "message" -> message(fields);
+            case "gap" -> new Line.Ignored();
+            case "changed", "reset" ->
+                throw new InvalidLine("a line of the type " + type
+                        + " updates an earlier export; import an export that was made without --state");
+            default ->
+                throw new InvalidLine(
+                        "unknown type " + InvalidLine.quote(type) + "; use user, group, member or message");
+        };
+    }
+
+    private static Line user(LineFields fields) {
+        fields.requireOnly(USER);
+        boolean byName = fields.has("name");
+        if (byName == fields.has("subject")) {
+            throw new InvalidLine(
+                    "a user needs either subject, from its JWTs, or name, from an export; a person's name belongs in display_name");
+        }
+        String user = subject(fields, byName ? "name" : "subject");
+        if (byName && !IssuerNames.isPlain(user)) {
+            throw new InvalidLine("name " + InvalidLine.quote(user)
+                    + " is not a peer name in lower case; give the user's id as subject");
+        }
+        if (fields.flag("outsider").orElse(false)) {
+            throw new InvalidLine(InvalidLine.quote(user)
+                    + " was not a user of the exported issuer; remove the field outsider to make it one, or"
+                    + " rename that field to back_end to import its messages as the back end's");
+        }
+        boolean hasProfile =
+                Stream.of("display_name", "description", "tags", "listed").anyMatch(fields::has);
+        return new Line.User(
+                user,
+                byName,
+                fields.flag("back_end").orElse(false),
+                hasProfile ? Optional.of(profile(user, fields)) : Optional.empty(),
+                fields.flag("suspended").orElse(false) || fields.flag("erased").orElse(false));
+    }
+
+    private static Profile profile(String user, LineFields fields) {
+        String description = fields.text("description").orElse("").replace("\r\n", "\n");
+        label("description", description.replace('\n', ' '), 1_000);
+        List<String> tags = fields.texts("tags");
+        if (tags.size() > 16) {
+            throw new InvalidLine("a user can have at most 16 tags");
+        }
+        tags.forEach(tag -> name("the tag", tag));
+        return new Profile(
+                user,
+                label("display_name", fields.text("display_name").orElse(""), 64),
+                description,
+                tags,
+                fields.flag("listed").orElse(true));
+    }
+
+    private static Line group(LineFields fields) {
+        fields.requireOnly(GROUP);
+        String history = fields.text("history").orElse("shared");
+        if (!List.of("shared", "joined").contains(history)) {
+            throw new InvalidLine("history must be shared or joined, not " + InvalidLine.quote(history));
+        }
+        return new Line.Group(
+                groupName(fields),
+                label("title", fields.text("title").orElse(""), 100),
+                fields.text("retention").map(LineParser::retention),
+                history.equals("shared"),
+                fields.flag("announcements").orElse(false),
+                fields.flag("deleted").orElse(false));
+    }
+
+    private static Duration retention(String text) {
+        return Durations.parse(text)
+                .filter(time -> time.toSeconds() >= 1)
+                .orElseThrow(() -> new InvalidLine(
+                        "retention " + InvalidLine.quote(text) + " is not a duration of at least 1s, such as 3650d"));
+    }
+
+    private static Line member(LineFields fields) {
+        fields.requireOnly(MEMBER);
+        return new Line.Member(
+                groupName(fields), subject(fields, "user"), fields.text("role").map(LineParser::role));
+    }
+
+    private static GroupRole role(String text) {
+        return Stream.of(GroupRole.values())
+                .filter(role -> role.name().equalsIgnoreCase(text))
+                .findFirst()
+                .orElseThrow(() ->
+                        new InvalidLine("role must be reader, member, admin or owner, not " + InvalidLine.quote(text)));
+    }
+
+    private static Line message(LineFields fields) {
+        fields.requireOnly(MESSAGE);
+        boolean retracted = fields.flag("retracted").orElse(false);
+        if (retracted && (!fields.text("text").orElse("").isEmpty() || fields.has("body_base64"))) {
+            throw new InvalidLine("a retracted message cannot have a text or a body");
+        }
+        return new Line.Message(
+                groupName(fields),
+                messageId(fields, "id"),
+                subject(fields, "sender"),
+                sentAt(fields),
+                retracted ? Optional.empty() : Optional.of(content(fields)),
+                messageId(fields, "in_reply_to").filter(any -> !retracted),
+                fields.has("edited_at") || fields.has("reactions"));
+    }
+
+    private static Optional<String> messageId(LineFields fields, String field) {
+        return fields.id(field).filter(id -> !id.isEmpty()).map(id -> label(field, id, ID_LENGTH_MAX));
+    }
+
+    private static Instant sentAt(LineFields fields) {
+        String text = fields.id("sent_at").orElseThrow(() -> LineFields.missing("sent_at"));
+        Instant time;
+        try {
+            time = Times.parse(text, Optional.empty());
+        } catch (IllegalArgumentException e) {
+            throw new InvalidLine("sent_at " + InvalidLine.quote(text) + " " + e.getMessage()
+                    + "; use RFC 3339, such as 2024-03-01T09:00:00+01:00");
+        }
+        if (time.isBefore(Instant.ofEpochMilli(1)) || time.isAfter(Instant.now().plus(Duration.ofDays(1)))) {
+            throw new InvalidLine("sent_at " + InvalidLine.quote(text)
+                    + " must be after the start of 1970, and at most one day ahead");
+        }
+        return time;
+    }
+
+    private static Line.Content content(LineFields fields) {
+        Optional<String> text = fields.text("text");
+        if (text.isPresent() == fields.has("body_base64")) {
+            throw new InvalidLine("a message needs either text or body_base64");
+        }
+        ByteString body = text.map(ByteString::copyFromUtf8)
+                .orElseGet(() -> base64(fields.text("body_base64").orElseThrow()));
+        if (body.size() > BODY_BYTES_MAX) {
+            throw new InvalidLine(String.format(
+                    Locale.ROOT, "the body has %,d bytes, and no router accepts more than 1 MiB", body.size()));
+        }
+        String type = fields.text("content_type").orElse(body.isValidUtf8() ? "" : "application/octet-stream");
+        String contentType = text.isPresent() && !type.isEmpty() ? BodyCharset.labelledUtf8(type) : type;
+        if (contentType.length() > 127
+                || !contentType.chars().allMatch(c -> c >= ' ' && c <= '~')
+                || !BodyCharset.isSupported(contentType)) {
+            throw new InvalidLine(
+                    "content_type must be at most 127 printable ASCII characters, and name a supported charset if any");
+        }
+        return new Line.Content(body, contentType, headers(fields));
+    }
+
+    /** PostgreSQL and MySQL break base64 into lines. */
+    private static ByteString base64(String text) {
+        try {
+            return ByteString.copyFrom(
+                    Base64.getDecoder().decode(text.replace("\n", "").replace("\r", "")));
+        } catch (IllegalArgumentException e) {
+            throw new InvalidLine("body_base64 is not base64");
+        }
+    }
+
+    private static Map<String, String> headers(LineFields fields) {
+        Map<String, String> headers = new LinkedHashMap<>();
+        fields.textsByName("headers").forEach((name, value) -> {
+            if (headers.put(name.toLowerCase(Locale.ROOT), value) != null) {
+                throw new InvalidLine(
+                        "the header " + InvalidLine.quote(name) + " appears twice; the names of headers ignore case");
+            }
+        });
+        List<Header> wire = headers.entrySet().stream()
+                .map(header -> Header.newBuilder()
+                        .setName(header.getKey())
+                        .setValue(header.getValue())
+                        .build())
+                .toList();
+        new ContentMetadata(wire, "").validate().ifPresent(fault -> {
+            throw new InvalidLine(String.valueOf(fault.getMessage()));
+        });
+        return headers;
+    }
+
+    private static String groupName(LineFields fields) {
+        return name("the group", fields.id("group").orElseThrow(() -> LineFields.missing("group")));
+    }
+
+    private static String name(String what, String text) {
+        if (!NAME.matcher(text).matches()) {
+            throw new InvalidLine(what + " " + InvalidLine.quote(text)
+                    + " must have 1 to 64 characters from a-z 0-9 . _ -, and start with a letter or digit");
+        }
+        return text;
+    }
+
+    private static String subject(LineFields fields, String field) {
+        String subject = fields.id(field).orElseThrow(() -> LineFields.missing(field));
+        if (subject.isEmpty() || STRAY.matcher(subject).find()) {
+            throw new InvalidLine(field + " " + InvalidLine.quote(subject)
+                    + " is empty, or has a control character, a byte order mark or surrounding spaces");
+        }
+        return label(field, subject, IssuerNames.CLAIM_LENGTH_MAX);
+    }
+
+    private static String label(String field, String text, int charactersMax) {
+        if (text.codePointCount(0, text.length()) > charactersMax
+                || text.chars().anyMatch(Character::isISOControl)) {
+            throw new InvalidLine(field + " must have at most " + charactersMax
+                    + " characters, without control characters such as tabs or line breaks");
+        }
+        return text;
+    }
+}

@@ -1,0 +1,60 @@
+package io.peerlink.cli.transfer;
+
+import io.peerlink.cli.error.CliException;
+import io.peerlink.cli.error.ExitCode;
+import io.peerlink.cli.error.Failure;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+
+/** Collects the errors of an import by line, so that one run reports several. Thread-safe. */
+final class Problems {
+    private static final int KEPT_MAX = 20;
+
+    private final Consumer<String> notes;
+    private final SortedMap<Long, Failure> byLine = new TreeMap<>();
+
+    Problems(Consumer<String> notes) {
+        this.notes = notes;
+    }
+
+    void invalid(long line, String cause) {
+        add(
+                line,
+                new Failure(
+                        ExitCode.USAGE,
+                        "BAD_LINE",
+                        cause,
+                        "nothing was changed; peerlink help import describes the format"));
+    }
+
+    synchronized void add(long line, Failure failure) {
+        if (!isFull()) {
+            byLine.putIfAbsent(line, failure);
+        }
+    }
+
+    /** Returns true if the work should stop, because further errors would not be shown. */
+    synchronized boolean isFull() {
+        return byLine.size() >= KEPT_MAX;
+    }
+
+    /** Throws the error of the lowest line, if there is one. If there are several, it first lists them all. */
+    synchronized void requireNone() {
+        if (byLine.isEmpty()) {
+            return;
+        }
+        if (byLine.size() > 1) {
+            byLine.forEach((line, failure) -> notes.accept("line " + line + ": " + failure.message()));
+        }
+        Failure first = Objects.requireNonNull(byLine.get(byLine.firstKey()));
+        String others =
+                byLine.size() == 1 ? "" : " (" + (isFull() ? "at least " : "") + byLine.size() + " lines have errors)";
+        throw new CliException(
+                first.exitCode(),
+                first.code(),
+                "line " + byLine.firstKey() + ": " + first.message() + others,
+                first.hint());
+    }
+}

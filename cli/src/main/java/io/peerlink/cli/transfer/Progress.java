@@ -1,0 +1,31 @@
+package io.peerlink.cli.transfer;
+
+import io.peerlink.cli.output.TerminalText;
+import java.time.Duration;
+import java.util.Locale;
+import java.util.function.Consumer;
+
+/** Writes notes and, at intervals, the progress of a long step. Notes can quote the file, so they pass through {@link TerminalText}. Thread-safe. */
+public final class Progress {
+    private final Consumer<String> lines;
+    private final long intervalNanos;
+    private long reportedNanos = System.nanoTime();
+
+    public Progress(Consumer<String> lines, Duration interval) {
+        this.lines = lines;
+        this.intervalNanos = interval.toNanos();
+    }
+
+    public synchronized void note(String text) {
+        lines.accept(TerminalText.neutralise(text));
+    }
+
+    /** @param total 0 if it is unknown */
+    synchronized void report(String what, long done, long total) {
+        if (System.nanoTime() - reportedNanos >= intervalNanos) {
+            reportedNanos = System.nanoTime();
+            note(String.format(Locale.ROOT, "%s: %,d", what, done)
+                    + (total == 0 ? "" : String.format(Locale.ROOT, " of %,d", total)));
+        }
+    }
+}
