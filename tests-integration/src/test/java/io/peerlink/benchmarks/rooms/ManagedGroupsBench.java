@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Consumer;
@@ -51,57 +50,43 @@ public final class ManagedGroupsBench {
     }
 
     private static void compare(String label, Consumer<Marketplace> call, Marketplace small, Marketplace large) {
-        List<Long> ofSmall = new ArrayList<>();
-        List<Long> ofLarge = new ArrayList<>();
+        Timings ofSmall = new Timings();
+        Timings ofLarge = new Timings();
         for (int round = -WARM_UP_ROUNDS; round < ROUNDS; round++) {
             if (round == 0) {
-                ofSmall.clear();
-                ofLarge.clear();
+                ofSmall = new Timings();
+                ofLarge = new Timings();
             }
-            ofSmall.addAll(time(() -> call.accept(small), ROUND));
-            ofLarge.addAll(time(() -> call.accept(large), ROUND));
+            ofSmall.addFor(ROUND, () -> call.accept(small));
+            ofLarge.addFor(ROUND, () -> call.accept(large));
         }
         System.out.printf(
                 "%s: p50 %.2f and %.2f ms, ratio %.2f; p99 %.1f and %.1f ms%n",
                 label,
-                ms(ofSmall, 0.5),
-                ms(ofLarge, 0.5),
-                ms(ofLarge, 0.5) / ms(ofSmall, 0.5),
-                ms(ofSmall, 0.99),
-                ms(ofLarge, 0.99));
+                ofSmall.ms(0.5),
+                ofLarge.ms(0.5),
+                ofLarge.ms(0.5) / ofSmall.ms(0.5),
+                ofSmall.ms(0.99),
+                ofLarge.ms(0.99));
     }
 
     private static void erase(Marketplace market) {
-        List<Long> before = time(market::sendAsBystander, ROUND.multipliedBy(ROUNDS));
-        List<Long> during = new ArrayList<>();
+        Timings before = new Timings().addFor(ROUND.multipliedBy(ROUNDS), market::sendAsBystander);
+        Timings during = new Timings();
         long start = System.nanoTime();
         market.eraseSeller();
         do {
-            during.addAll(time(market::sendAsBystander, ROUND.dividedBy(4)));
+            during.addFor(ROUND.dividedBy(4), market::sendAsBystander);
         } while (market.isErasingSeller());
         System.out.printf(
                 "%,d groups: erased the seller in %.1f s; another user's sends before and during: p50 %.2f and %.2f ms, p99 %.1f and %.1f ms, max %.0f and %.0f ms%n",
                 market.groups(),
                 (System.nanoTime() - start) / 1e9,
-                ms(before, 0.5),
-                ms(during, 0.5),
-                ms(before, 0.99),
-                ms(during, 0.99),
-                ms(before, 1),
-                ms(during, 1));
-    }
-
-    /** Returns the nanoseconds of each call. */
-    private static List<Long> time(Runnable call, Duration duration) {
-        List<Long> times = new ArrayList<>();
-        for (long end = System.nanoTime() + duration.toNanos(), start; (start = System.nanoTime()) - end < 0; ) {
-            call.run();
-            times.add(System.nanoTime() - start);
-        }
-        return times;
-    }
-
-    private static double ms(List<Long> nanos, double quantile) {
-        return nanos.stream().sorted().toList().get((int) (quantile * (nanos.size() - 1))) / 1e6;
+                before.ms(0.5),
+                during.ms(0.5),
+                before.ms(0.99),
+                during.ms(0.99),
+                before.ms(1),
+                during.ms(1));
     }
 }

@@ -91,6 +91,23 @@ final class GuideIT {
         }
     }
 
+    @Test
+    void thePageAboutMovingInPrintsWhatItShows() throws Exception {
+        Tools.require("curl", "jq", "openssl");
+        String python = Tools.python("httpx, sqlite3");
+        unpack();
+
+        try (Terminal first = new Terminal(home(), directory.resolve("first"), serverVariables(python));
+                Terminal second = new Terminal(home(), directory.resolve("second"), variables(python))) {
+            // The reader waits a fixed time for the erasure, which a busy machine can exceed.
+            second.run("""
+                    python3() { command "$PYTHON" "$@"; }
+                    sleep() { while curl -s localhost:%s/v1/cluster/erasures/agent-3 | grep -q HIDDEN; do command sleep 0.1; done; }
+                    """.formatted(withMovedPorts("7421")));
+            follow(read("docs/moving-in.md"), first, second);
+        }
+    }
+
     private void follow(String page, Terminal first, Terminal second) throws IOException {
         String title = page.lines().findFirst().orElseThrow();
         List<Step> steps = GuidePage.steps(page);

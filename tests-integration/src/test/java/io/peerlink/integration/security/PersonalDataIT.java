@@ -50,7 +50,7 @@ final class PersonalDataIT {
             RejectRequest.cursor RevokeTokenRequest.id ScheduleSelection.conversation Send.in_reply_to Send.to SetBlocked.peer
             SetMuteRequest.conversation SetReactionRequest.conversation SetWebhookRequest.issuer SettleJobsRequest.queue
             UpdateGroupRequest.group UpdateQueueRequest.queue Watch.presence_of WebhookSelection.issuer PutGroupRequest.issuer
-            PutGroupRequest.group""";
+            PutGroupRequest.group ImportMessagesRequest.issuer ImportMessagesRequest.group ImportedMessage.in_reply_to""";
 
     /** The router accepts these only if they verify. */
     private static final String CREDENTIALS = """
@@ -269,6 +269,24 @@ final class PersonalDataIT {
         String cursor = user.get("/v1/inbox").column("items", "cursor").get(0);
         user.post("/v1/inbox/reject", "{'cursor':'%s','reason':'%s'}".formatted(cursor, personal("Failure.reason")))
                 .expect(204);
+        writer.put("/v1/issuers/shop/groups/past", "{'history':'shared'}").expect(200);
+        writer.post(
+                        "/v1/issuers/shop/groups/past/import",
+                        ("{'after':0,'messages':[{'sender':'u|%s','sent_at':'2020-01-01T00:00:00Z','text':'hello'},"
+                                        + "{'sender':'writer','sent_at':'2020-01-01T00:00:00Z','text':'%s','content_type':'text/%s','headers':{'%s':'%s'}}]}")
+                                .formatted(
+                                        sender(writer),
+                                        personal("ImportedMessage.body"),
+                                        personal("ImportedMessage.content_type"),
+                                        personal("Header.name"),
+                                        personal("Header.value")))
+                .expect(200);
+    }
+
+    private String sender(WebClient backEnd) {
+        String subject = marker("ImportedMessage.sender", Treatment.NEVER_STORED);
+        backEnd.put("/v1/issuers/shop/users/u%7C" + subject, "{}").expect(200);
+        return subject;
     }
 
     private static String base64(String text) {

@@ -10,6 +10,7 @@ import io.peerlink.integration.support.web.WebhookEndpoint;
 import io.peerlink.integration.torture.check.Checker;
 import io.peerlink.integration.torture.check.Verdict;
 import io.peerlink.integration.torture.client.ClientSettings;
+import io.peerlink.integration.torture.client.FollowedRooms;
 import io.peerlink.integration.torture.client.GovernedUsers;
 import io.peerlink.integration.torture.client.JobProducer;
 import io.peerlink.integration.torture.client.OutboxWorkload;
@@ -52,6 +53,7 @@ final class Run implements AutoCloseable {
             + "insecure = true\naccess { registration = open, " + OperatorEntry.of(Members.OPERATOR) + " }\n";
 
     private static final Duration CHECK_INTERVAL = Duration.ofSeconds(30);
+    private static final Duration ROOM_PACE = Duration.ofMillis(400);
     private static final Duration QUIET_LIMIT = Duration.ofSeconds(90);
     private static final Duration TRAFFIC_LIMIT = Duration.ofSeconds(30);
     private static final Duration DRAIN_LIMIT = Duration.ofSeconds(60);
@@ -99,6 +101,7 @@ final class Run implements AutoCloseable {
     private static String config(RunPlan plan, WebhookEndpoint endpoint) {
         return CONFIG + "webhooks.allow = [\"" + endpoint.origin() + "\"]\n"
                 + (plan.governsUsers() ? GovernedUsers.config() : "")
+                + (plan.followsRooms() ? FollowedRooms.config() : "")
                 + (plan.purges() ? "retention.purge-delay = 5s\n" : "")
                 + plan.history()
                         .map(kept -> "retention.history = " + kept.toSeconds() + "s\n")
@@ -144,6 +147,8 @@ final class Run implements AutoCloseable {
                         plan.hasOutbox() ? new OutboxWorkload(settings, history, endpoint, plan.purges()) : null;
                 GovernedUsers users =
                         plan.governsUsers() ? new GovernedUsers(settings, history, operatorToken()) : null;
+                FollowedRooms rooms =
+                        plan.followsRooms() ? new FollowedRooms(settings, history, operatorToken()) : null;
                 ReadProbe probe = plan.probesReads() ? new ReadProbe(settings, history) : null;
                 ReadinessProbe readiness = plan.probesReadiness()
                         ? new ReadinessProbe(settings, history, cluster.routers(), proxies::disturbsClients)
@@ -152,6 +157,7 @@ final class Run implements AutoCloseable {
                     Optional.ofNullable(producer),
                     Optional.ofNullable(outbox),
                     Optional.ofNullable(users),
+                    Optional.ofNullable(rooms),
                     Optional.ofNullable(probe),
                     () -> readiness != null && readiness.hasSuspect());
         } finally {
@@ -163,6 +169,7 @@ final class Run implements AutoCloseable {
             Optional<JobProducer> producer,
             Optional<OutboxWorkload> outbox,
             Optional<GovernedUsers> users,
+            Optional<FollowedRooms> rooms,
             Optional<ReadProbe> probe,
             BooleanSupplier hasSuspect) {
         clients.start();
@@ -170,6 +177,7 @@ final class Run implements AutoCloseable {
         producer.ifPresent(JobProducer::start);
         outbox.ifPresent(OutboxWorkload::start);
         users.ifPresent(GovernedUsers::start);
+        rooms.ifPresent(workload -> workload.start(plan.plant().isPresent() ? Duration.ZERO : ROOM_PACE));
         probe.ifPresent(ReadProbe::start);
         new Nemesis(stage, FaultCatalogue.named(plan.faults()), plan.seed(), history, hasSuspect)
                 .injectFaults(plan.time(), this::checkSoFar);
@@ -180,6 +188,7 @@ final class Run implements AutoCloseable {
         producer.ifPresent(JobProducer::stop);
         outbox.ifPresent(OutboxWorkload::stop);
         users.ifPresent(GovernedUsers::stop);
+        rooms.ifPresent(FollowedRooms::stop);
         probe.ifPresent(ReadProbe::finish);
         clients.send("stop");
         checkSoFar();
@@ -187,6 +196,7 @@ final class Run implements AutoCloseable {
         producer.ifPresent(this::drainQueue);
         outbox.ifPresent(workload -> workload.finish(operatorToken()));
         users.ifPresent(GovernedUsers::finish);
+        rooms.ifPresent(FollowedRooms::finish);
         clients.send("quiet");
         clients.send("stored");
         noteDigests();

@@ -111,6 +111,11 @@ record RunPlan(
         return plant.isEmpty();
     }
 
+    /** Returns whether a back end follows changing rooms. */
+    boolean followsRooms() {
+        return plant.map(bug -> bug.invariant().equals("I40")).orElse(true);
+    }
+
     /** Returns whether the run checks that reads are linearizable. The probe's messages would absorb hits of a planted bug. */
     boolean probesReads() {
         return plant.isEmpty();

@@ -48,7 +48,7 @@ record Trial(RunPlan plan, Verdict verdict, Optional<String> failure) {
             missing.addAll(verdict.outbox().missing());
         }
         if (plan.governsUsers()) {
-            missing.addAll(verdict.governing().missing(plan.routers()));
+            missing.addAll(verdict.governing().missingAtEnd(plan.routers()));
         }
         if (verdict.faults() == 0 && !plan.faults().isEmpty()) {
             missing.add("0 faults");

@@ -272,6 +272,8 @@ final class WebCredentialsIT {
                         body.add(name, JsonParser.parseString("[\"alice/1\"]"));
                     } else if (name.equals("names")) {
                         body.add(name, JsonParser.parseString("[\"alice\"]"));
+                    } else if (name.equals("after") || name.equals("messages")) {
+                        body.add(name, JsonParser.parseString(name.equals("after") ? "0" : "[]"));
                     } else {
                         body.addProperty(name, name.equals("cursor") ? cursor : VALUES.getOrDefault(name, "team"));
                     }

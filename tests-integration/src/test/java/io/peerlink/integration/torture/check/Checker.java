@@ -58,7 +58,8 @@ public final class Checker {
             new ContainedFaults(),
             new ExactSuspensions(),
             new ManagedDeliveries(),
-            new InvisibleBackEnd());
+            new InvisibleBackEnd(),
+            new FaithfulCopies());
 
     private Checker() {}
 

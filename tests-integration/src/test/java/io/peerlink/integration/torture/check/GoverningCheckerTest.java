@@ -18,6 +18,7 @@ import static io.peerlink.integration.torture.history.GoverningEvents.stored;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.peerlink.integration.torture.history.Event;
+import io.peerlink.integration.torture.history.GoverningEvents;
 import io.peerlink.integration.torture.history.GoverningEvents.Answer;
 import io.peerlink.integration.torture.history.Kind;
 import io.peerlink.integration.torture.history.Op;
@@ -140,6 +141,17 @@ final class GoverningCheckerTest {
         assertThat(violations(steps(received(BACK_END, 7, 1)))).containsExactly("I39");
         assertThat(violations(steps(listed(BACK_END)))).containsExactly("I39");
         assertThat(violations(steps(listed(ANN)))).isEmpty();
+    }
+
+    @Test
+    void aCopyMustEqualItsRoom() {
+        Steps original = steps(GoverningEvents.roomItem(Kind.ROOM_STORED, 1, 1, "new"));
+        Steps copy = steps(GoverningEvents.roomItem(Kind.ROOM_COPIED, 1, 1, "new"));
+        assertThat(violations(original, copy)).isEmpty();
+        assertThat(violations(original)).containsExactly("I40");
+        assertThat(violations(copy)).containsExactly("I40");
+        assertThat(violations(original, steps(GoverningEvents.roomItem(Kind.ROOM_COPIED, 1, 1, "old"))))
+                .containsExactly("I40");
     }
 
     @Test

@@ -22,6 +22,7 @@ public final class GoverningCounts {
     private long fromBackEnd;
     private long received;
     private long listed;
+    private long followed;
 
     GoverningCounts() {}
 
@@ -49,6 +50,7 @@ public final class GoverningCounts {
             }
             case MANAGED_RECEIVED -> received++;
             case MANAGED_LISTED -> listed++;
+            case ROOM_STORED -> followed++;
             default -> {}
         }
     }
@@ -67,11 +69,19 @@ public final class GoverningCounts {
         return missing;
     }
 
+    /** Like {@link #missing}, and also covers what only a finished run has recorded. */
+    public List<String> missingAtEnd(int routers) {
+        List<String> missing = missing(routers);
+        Traffic.require(missing, followed, "items in followed rooms", MINIMUM);
+        return missing;
+    }
+
     @Override
     public String toString() {
         return "governing: " + suspensions + " suspensions, " + restorations + " restorations, " + ambiguous
                 + " with an unknown attempt; by router, refused while suspended " + refusedByRouter
                 + ", accepted while active " + acceptedByRouter + "; " + fromUsers + " messages from users, "
-                + fromBackEnd + " from the back end, " + received + " received; " + listed + " peers in states";
+                + fromBackEnd + " from the back end, " + received + " received; " + listed + " peers in states; "
+                + followed + " items in followed rooms";
     }
 }

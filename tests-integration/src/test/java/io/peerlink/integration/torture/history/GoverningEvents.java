@@ -85,6 +85,11 @@ public final class GoverningEvents {
         return of(Kind.MANAGED_LISTED, peer);
     }
 
+    /** @param kind ROOM_STORED or ROOM_COPIED; {@code other} is then the room */
+    public static Event roomItem(Kind kind, int room, long sequence, String content) {
+        return of(kind, room).place(sequence).hash(content.hashCode());
+    }
+
     private static Event of(Kind kind, int user) {
         return Event.of(kind, Op.NONE, -1, -1, 0).other(user);
     }

@@ -135,7 +135,11 @@ public enum Kind {
     /** The back end found that message in the history after the run. */
     MANAGED_STORED,
     /** A status, receipt or member list of the managed group named peer {@code other}. */
-    MANAGED_LISTED;
+    MANAGED_LISTED,
+    /** After the run, the followed room {@code other} has the content {@code hash} at sequence {@code place}. Its settings are at 0. */
+    ROOM_STORED,
+    /** The follower's copy of that room has that content. */
+    ROOM_COPIED;
 
     @SuppressWarnings("EnumOrdinal") // the constants are append only
     int number() {
