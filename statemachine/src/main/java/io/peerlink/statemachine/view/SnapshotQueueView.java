@@ -166,7 +166,9 @@ final class SnapshotQueueView implements QueueView {
                 view.metadata(),
                 view.retracted(),
                 view.editedAtMs(),
-                view.withheld());
+                view.withheld(),
+                view.imported(),
+                view.version());
     }
 
     @Override
