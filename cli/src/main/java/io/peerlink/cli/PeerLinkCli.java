@@ -208,6 +208,8 @@ public final class PeerLinkCli {
         commandsFor(List.of(args)).forEach(line::addSubcommand);
         line.setCaseInsensitiveEnumValuesAllowed(true)
                 .setSubcommandsCaseInsensitive(true)
+                // A peer may have the name of a command, including one that a later version adds.
+                .setAllowSubcommandsAsOptionParameters(true)
                 // A text may begin with an @.
                 .setExpandAtFiles(false)
                 .registerConverter(Duration.class, PeerLinkCli::parseDuration)
