@@ -10,9 +10,9 @@ let left = Number(events);
 
 function fields(event) {
   if (event.message) {
-    const { from, retracted, text, reactions = [] } = event.message;
+    const { sender, retracted, text, reactions = [] } = event.message;
     const counts = reactions.map(({ key, count }) => `${key}=${count}`).sort();
-    return [event.sequence, `${from}|${retracted ? "retracted" : text}|${counts}`];
+    return [event.sequence, `${sender}|${retracted ? "retracted" : text}|${counts}`];
   }
   if (event.type === "group") return [0, `${event.info.title ?? ""}|${event.members.map(({ peer }) => peer).sort()}`];
   return [event.after ?? event.first ?? 0, event.last ?? ""];

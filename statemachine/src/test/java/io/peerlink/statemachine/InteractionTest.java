@@ -126,7 +126,7 @@ final class InteractionTest {
             SENDER_BLOCKED       =              =                =                 =                  =        =           =                 =
             GROUP_DELETED        gone           =                =                 FAILED             gone     =           =                 order,past
             HISTORY_DELETED      gone           CANCELLED        =                 FAILED             gone     =           hidden            order,past
-            CANCELLED            =              CANCELLED        =                 =                  =        =           =                 order
+            CANCELLED            =              CANCELLED        =                 =                  =        =           =                 =
             RETRACTED            =              CANCELLED        =                 =                  =        =           gone              order,past
             EXPIRED              =              EXPIRED          =                 =                  =        =           =                 =
             TRIMMED              =              =                =                 =                  =        =           gone              =

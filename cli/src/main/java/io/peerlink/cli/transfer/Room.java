@@ -1,5 +1,8 @@
 package io.peerlink.cli.transfer;
 
+import java.time.temporal.ChronoUnit;
+import java.time.Instant;
+
 import io.peerlink.client.MessageId;
 import io.peerlink.client.PeerLinkException;
 import java.util.ArrayList;
@@ -44,8 +47,7 @@ final class Room {
     static void add(Spool spool, long number, Line.OfGroup line, String text) {
         String name = line.group().toLowerCase(Locale.ROOT);
         if (line instanceof Line.Message message) {
-            long time = message.sentAt().getEpochSecond() * 1_000_000
-                    + message.sentAt().getNano() / 1_000;
+            long time = ChronoUnit.MICROS.between(Instant.EPOCH, message.sentAt());
             spool.add(
                     new Spool.Key(name, ID, time, number),
                     line.group() + " " + message.id().orElse(""));

@@ -159,10 +159,10 @@ public final class MovingInBench {
                 SupportDesk other = new SupportDesk(otherHome, scratch.resolve("other"))) {
             List<PeerLinkClient> senders =
                     Stream.of(own, other).map(MovingInBench::senderInRooms).toList();
-            sendFor(Duration.ofSeconds(120), senders);
+            sendFor(Duration.ofMinutes(2), senders);
             Duration ownBefore = own.routersCpuTime();
             Duration otherBefore = other.routersCpuTime();
-            long sends = sendFor(Duration.ofSeconds(60), senders);
+            long sends = sendFor(Duration.ofMinutes(1), senders);
             double ownUs = own.routersCpuTime().minus(ownBefore).toNanos() / 1e3 / sends;
             double otherUs = other.routersCpuTime().minus(otherBefore).toNanos() / 1e3 / sends;
             System.out.printf(

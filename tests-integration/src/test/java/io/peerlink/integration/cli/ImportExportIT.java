@@ -122,7 +122,7 @@ final class ImportExportIT {
             assertThat(second.replace("\"imported\":true,", "")).isEqualTo(first.replace("\"imported\":true,", ""));
             assertThat(column(second, "type")).filteredOn("message"::equals).hasSize(6);
             WebClient user = fresh.api.as(SHOP.valid("auth0|7"));
-            assertThat(user.get("/v1/conversations").column("conversations", "id", "unread"))
+            assertThat(user.get("/v1/conversations").column("conversations", "name", "unread"))
                     .containsExactly("live 0");
         }
     }

@@ -87,7 +87,7 @@ final class WebFeedIT {
         for (LocalRouter router : CLUSTER.routers()) {
             assertThat(reader.at(router).get(FEED + "?after=" + cursor).body()).isEqualTo(page.body());
         }
-        assertThat(reader.get("/v1/issuers/shop/groups").expect(200).column("groups", "name"))
+        assertThat(reader.get("/v1/issuers/shop/groups").expect(200).column("groups", "group"))
                 .contains(room);
         reader.get(FEED + "?after=" + cursor.substring(0, cursor.length() - 2)).expect(400);
     }
@@ -129,7 +129,7 @@ final class WebFeedIT {
         importMessages(2, first).expect(409, "NOT_IMPORTABLE");
 
         assertThat(ann.get(messages)
-                        .column("messages", "from", "sent_at", "imported", "text", "body_base64", "in_reply_to"))
+                        .column("messages", "sender", "sent_at", "imported", "text", "body_base64", "in_reply_to"))
                 .containsExactly(
                         "ann 2020-01-01T00:00:00Z true Zoë", "ann 2020-01-01T00:00:00Z true /w== " + room + "/1");
         assertThat(ann.request("PATCH", messages + "/1", "other").text("detail"))
