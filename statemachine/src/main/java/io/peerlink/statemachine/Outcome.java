@@ -225,16 +225,26 @@ public sealed interface Outcome {
          * @param firstMessageSequence the conversation sequence of the run's first message
          * @param sentAtMs cluster time
          * @param recipients the number of recipients of each message
+         * @param repeated the request repeated an idempotency key, and stored nothing
          */
-        record Sent(String conversation, long firstMessageSequence, long sentAtMs, int recipients)
-                implements RequestResult {}
+        record Sent(String conversation, long firstMessageSequence, long sentAtMs, int recipients, boolean repeated)
+                implements RequestResult {
+            public Sent(String conversation, long firstMessageSequence, long sentAtMs, int recipients) {
+                this(conversation, firstMessageSequence, sentAtMs, recipients, false);
+            }
+        }
 
         /**
          * A successful request other than a send. A run of this result always has count 1.
          *
          * @param subject the group, or the conversation of a read mark
+         * @param readUpTo the peer's read mark after it set one. It is 0 in the stored result that a resent request gets.
          */
-        record Done(String subject, long atMs) implements RequestResult {}
+        record Done(String subject, long atMs, long readUpTo) implements RequestResult {
+            public Done(String subject, long atMs) {
+                this(subject, atMs, 0);
+            }
+        }
 
         /**
          * An accepted schedule. A run of this result always has count 1.

@@ -1,6 +1,7 @@
 package io.peerlink.statemachine;
 
 import com.google.protobuf.ByteString;
+import io.peerlink.log.v1.PeerRequest.Idempotency;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -13,6 +14,9 @@ public interface TimelineView {
 
     /** Returns true if the viewer takes or took part in a group, or in a direct conversation that has had a message. */
     boolean knows(String viewer, String conversation);
+
+    /** Returns the sequence of the message that a peer sent to a recipient with this idempotency key, while the routers keep the key. */
+    OptionalLong sentWithKey(String sender, Idempotency key);
 
     /** Returns the visible messages that changed after a revision, in the order of their last change. Empty if the client must reload. */
     Optional<Page> changes(String viewer, String conversation, Revision since, int messagesMax);

@@ -21,14 +21,19 @@ final class IdempotencyTest {
         this.scenario = scenario.peers("alice", "bob");
     }
 
+    private static Outcome repeatOf(Outcome first) {
+        RequestResult.Sent sent = (RequestResult.Sent) result(first);
+        return new Outcome.Executed(new RequestResult.Sent(sent.conversation(), sent.firstMessageSequence(), sent.sentAtMs(), sent.recipients(), true));
+    }
+
     @Test
     void aRepeatGetsTheFirstResultInTheSameEntryAndLater() {
         var outcomes = scenario.apply(send("alice", "bob", 1, "hello"), send("alice", "bob", 1, "hello"))
                 .outcomes();
 
         assertThat(result(outcomes.get(0))).isInstanceOf(RequestResult.Sent.class);
-        assertThat(outcomes.get(1)).isEqualTo(outcomes.get(0));
-        assertThat(scenario.one(send("alice", "bob", 1, "hello"))).isEqualTo(outcomes.get(0));
+        assertThat(outcomes.get(1)).isEqualTo(repeatOf(outcomes.get(0)));
+        assertThat(scenario.one(send("alice", "bob", 1, "hello"))).isEqualTo(repeatOf(outcomes.get(0)));
         assertThat(scenario.bodies("bob")).containsExactly("hello");
     }
 
@@ -62,7 +67,7 @@ final class IdempotencyTest {
         assertThat(result(accepted)).isInstanceOf(RequestResult.Sent.class);
         assertThat(scenario.one(
                         submitOnce(byKey("alice"), "carol", 1, "hello", Commands.refused(Rejection.STORAGE_LOW, 0))))
-                .isEqualTo(accepted);
+                .isEqualTo(repeatOf(accepted));
     }
 
     @Test

@@ -250,7 +250,13 @@ final class Model {
         }
         RequestResult result = execute(peer, request);
         session.last = sequence;
-        session.settled.put(sequence, new Settled(request, result));
+        session.settled.put(
+                sequence,
+                new Settled(
+                        request,
+                        result instanceof RequestResult.Done done
+                                ? new RequestResult.Done(done.subject(), done.atMs())
+                                : result));
         return result;
     }
 
@@ -383,7 +389,7 @@ final class Model {
             }
             byMembership.values().forEach(messages -> receipts.append(RecipientState.READ, reader, messages));
         }
-        return id;
+        return new RequestResult.Done(id, clockMs, conversation.read.getOrDefault(reader, 0L));
     }
 
     /** Returns the newest message that the peer can see. */

@@ -74,7 +74,11 @@ final class IdempotencyKeys {
         return first.hasScheduled()
                 ? withCurrentState(state, sender, first.getScheduled())
                 : new RequestResult.Sent(
-                        sent.getConversation(), sent.getFirstMessageSequence(), first.getAtMs(), sent.getRecipients());
+                        sent.getConversation(),
+                        sent.getFirstMessageSequence(),
+                        first.getAtMs(),
+                        sent.getRecipients(),
+                        true);
     }
 
     private static RequestResult withCurrentState(EntryState state, String sender, ScheduledSpan accepted) {

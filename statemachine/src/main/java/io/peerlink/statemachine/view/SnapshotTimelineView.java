@@ -1,6 +1,8 @@
 package io.peerlink.statemachine.view;
 
 import com.google.protobuf.ByteString;
+import io.peerlink.log.v1.PeerRequest.Idempotency;
+import io.peerlink.state.v1.IdempotencyRecord;
 import io.peerlink.statemachine.Conversations;
 import io.peerlink.statemachine.StateView;
 import io.peerlink.statemachine.TimelineView;
@@ -17,6 +19,7 @@ import io.peerlink.statemachine.store.RocksStore;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /** Reads each page and its revision from one snapshot. Thread-safe. */
 final class SnapshotTimelineView implements TimelineView {
@@ -68,6 +71,18 @@ final class SnapshotTimelineView implements TimelineView {
             return GroupVisibility.knows(rows, conversation, viewer)
                     && (!Conversations.isDirect(conversation)
                             || rows.get(Tables.CONVERSATIONS, KeyCodec.name(conversation)) != null);
+        }
+    }
+
+    @Override
+    public OptionalLong sentWithKey(String sender, Idempotency key) {
+        try (ReadSnapshot rows = store.snapshot()) {
+            IdempotencyRecord first = rows.get(
+                    Tables.IDEMPOTENCY_KEYS,
+                    KeyCodec.append(KeyCodec.numbered(sender, key.getTo(), key.getKeyHigh()), key.getKeyLow()));
+            return first != null && first.hasSent()
+                    ? OptionalLong.of(first.getSent().getFirstMessageSequence())
+                    : OptionalLong.empty();
         }
     }
 

@@ -15,7 +15,7 @@ import java.util.List;
 public final class ActivityMapper {
     private ActivityMapper() {}
 
-    /** Returns a signal for each send and read mark of the command that succeeded, in order. */
+    /** Returns a signal for each send and read mark of the command that succeeded, in order. A repeated send gets none, because its message may have been edited or retracted since. */
     public static List<Signal> signals(String peer, Command command, List<RequestRun> runs) {
         List<Signal> signals = new ArrayList<>();
         long first = command.getSessionRequests().getFirstSequence();
@@ -24,7 +24,10 @@ public final class ActivityMapper {
             for (RequestRun run : runs) {
                 long from = Math.max(first, run.firstSequence());
                 long to = Math.min(end, run.firstSequence() + run.count());
-                if (from < to && request.hasSendMessage() && run.result() instanceof RequestResult.Sent sent) {
+                if (from < to
+                        && request.hasSendMessage()
+                        && run.result() instanceof RequestResult.Sent sent
+                        && !sent.repeated()) {
                     SendMessage send = request.getSendMessage();
                     MessagesView messages = new MessagesView(
                             sent.conversation(),
@@ -38,11 +41,14 @@ public final class ActivityMapper {
                     signals.add(Signal.newBuilder()
                             .setSent(FrameMapper.messages(messages))
                             .build());
-                } else if (from < to && request.hasMarkRead() && run.result() instanceof RequestResult.Done done) {
+                } else if (from < to
+                        && request.hasMarkRead()
+                        && run.result() instanceof RequestResult.Done done
+                        && done.readUpTo() > 0) {
                     signals.add(Signal.newBuilder()
                             .setRead(MarkRead.newBuilder()
                                     .setConversation(done.subject())
-                                    .setUpToSequence(request.getMarkRead().getUpToSequence()))
+                                    .setUpToSequence(done.readUpTo()))
                             .build());
                 }
             }

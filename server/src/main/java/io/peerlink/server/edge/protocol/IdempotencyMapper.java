@@ -20,6 +20,11 @@ public final class IdempotencyMapper {
         return KEY.matcher(key).matches();
     }
 
+    /** Maps a key that a query names. Returns empty without a valid recipient. */
+    public static Optional<Idempotency> of(String key, String to) {
+        return of(key, Send.newBuilder().setTo(to).build());
+    }
+
     /** Maps the key of a send on a session. A sealed body differs each time that it is sealed, so it is not compared. */
     static Optional<Idempotency> of(Send send) {
         return of(

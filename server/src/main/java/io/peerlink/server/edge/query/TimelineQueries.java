@@ -9,6 +9,7 @@ import io.peerlink.protocol.v1.Messages;
 import io.peerlink.server.edge.auth.Principal;
 import io.peerlink.server.edge.protocol.ErrorMapper;
 import io.peerlink.server.edge.protocol.FrameMapper;
+import io.peerlink.server.edge.protocol.IdempotencyMapper;
 import io.peerlink.server.edge.protocol.RouterException;
 import io.peerlink.statemachine.Conversations;
 import io.peerlink.statemachine.Rejection;
@@ -34,13 +35,9 @@ public final class TimelineQueries {
         String conversation = request.getByName()
                 ? PeerQueries.conversation(caller, view, request.getConversation())
                 : PeerQueries.conversation(request.getConversation());
-        TimelineView.Selection selection = new TimelineView.Selection(
-                request.hasAfterSequence()
-                        ? OptionalLong.of(FrameMapper.unsigned(request.getAfterSequence()))
-                        : OptionalLong.empty(),
-                request.getBeforeSequence(),
-                Pages.size(request.getPageSize()),
-                request.getStates());
+        TimelineView.Selection selection = request.getIdempotencyKey().isEmpty()
+                ? byPosition(request)
+                : byKey(caller, view, conversation, request);
         TimelineView.Page page = view.timelines()
                 .history(caller, conversation, selection)
                 .filter(found -> !found.messages().isEmpty()
@@ -53,6 +50,33 @@ public final class TimelineQueries {
                 .setRevision(text(page.revision()))
                 .setTrimmedUpTo(page.trimmedUpTo())
                 .build();
+    }
+
+    private static TimelineView.Selection byPosition(GetHistoryRequest request) {
+        return new TimelineView.Selection(
+                request.hasAfterSequence()
+                        ? OptionalLong.of(FrameMapper.unsigned(request.getAfterSequence()))
+                        : OptionalLong.empty(),
+                request.getBeforeSequence(),
+                Pages.size(request.getPageSize()),
+                request.getStates());
+    }
+
+    private static TimelineView.Selection byKey(
+            String caller, StateView view, String conversation, GetHistoryRequest request) {
+        String key = request.getIdempotencyKey();
+        if (!IdempotencyMapper.isValid(key) || request.hasAfterSequence() || request.getBeforeSequence() != 0) {
+            throw new RouterException(
+                    ErrorCode.BAD_REQUEST,
+                    "an idempotency key must be at most 255 printable ASCII characters, and cannot be combined with before or after",
+                    "pass only the key of the send");
+        }
+        long sequence = IdempotencyMapper.of(
+                        key, Conversations.otherSide(conversation, caller).orElse(conversation))
+                .map(mapped -> view.timelines().sentWithKey(caller, mapped).orElse(0))
+                .orElse(0L);
+        return new TimelineView.Selection(
+                OptionalLong.of(Math.max(0, sequence - 1)), sequence + 1, 1, request.getStates());
     }
 
     public static ListChangesResponse listChanges(Principal principal, StateView view, ListChangesRequest request) {

@@ -68,7 +68,7 @@ public final class MarkReadApplier {
             state.chargeScan(1 + rows.takeCost());
             Marks.READ.raise(transaction, conversation, reader, new Marks.Step(upTo, state.clockMs()), oldest);
         }
-        return new RequestResult.Done(conversation, state.clockMs());
+        return new RequestResult.Done(conversation, state.clockMs(), Math.max(upTo, before));
     }
 
     /** Returns true if the reader's mark may refer to this message although it was not delivered to the reader. */

@@ -30,7 +30,8 @@ public final class TimelineRoutes {
 
     public static List<Route> all() {
         return List.of(
-                Route.of("GET" + MESSAGES, TimelineRoutes::history).withQuery("before", "after", "states", "limit"),
+                Route.of("GET" + MESSAGES, TimelineRoutes::history)
+                        .withQuery("before", "after", "states", "limit", "idempotency_key"),
                 Route.of("GET" + MESSAGES + "/{n}", TimelineRoutes::message).withQuery("states"),
                 Route.of("PATCH" + MESSAGES + "/{n}", TimelineRoutes::edit)
                         .withQuery("version")
@@ -52,6 +53,7 @@ public final class TimelineRoutes {
     private static CompletableFuture<Reply> history(Exchange exchange) {
         GetHistoryRequest.Builder request = request(exchange)
                 .setBeforeSequence(exchange.query().number("before").orElse(0L))
+                .setIdempotencyKey(exchange.query().text("idempotency_key").orElse(""))
                 .setPageSize(exchange.query().pageSize());
         exchange.query().position("after").ifPresent(request::setAfterSequence);
         return exchange.call(Operations.GET_HISTORY, request.build())
