@@ -414,3 +414,22 @@ def test_nothing_is_lost_or_doubled_across_a_leader_kill(peer):
     listening.result(60)
     assert sent == [f"receiver~sender/{number + 1}" for number in range(len(sent))]
     assert received == [str(number) for number in range(len(sent))]
+
+
+def test_a_stream_ends_as_done_or_as_aborted_with_its_cause(peer):
+    bot, _ = peer("streamer"), peer("stream-reader")
+
+    def failing():
+        yield "so far"
+        raise KeyError("the model failed")
+
+    def ends():
+        return [(each.text[:20], each.content_type.rpartition("=")[2]) for each in bot.history_page("stream-reader").messages]
+
+    bot.stream("stream-reader", iter(["Zoë ", "👍"]))
+    with pytest.raises(KeyError):
+        bot.stream("stream-reader", failing())
+    with pytest.raises(PeerLinkError, match="BODY_TOO_LARGE"):
+        bot.stream("stream-reader", ["start", "x" * 300_000])
+
+    assert ends() == [("Zoë 👍", "done"), ("so far", "aborted"), ("start", "aborted")]

@@ -5,16 +5,18 @@ import atexit
 import contextlib
 import functools
 import ssl
-from collections.abc import Callable, Coroutine, Sequence
+from collections.abc import Callable, Coroutine, Iterable, Sequence
 from concurrent.futures import CancelledError, Future
 from typing import Any, Concatenate, ParamSpec, Self, TypeVar
 
 from ._async_client import AsyncClient
+from ._chunk_relay import ChunkRelay
 from ._durations import Duration
 from ._handlers import HandlerThreads
 from ._loop_thread import LoopThread
+from ._messages import Headers
 from ._stores import FollowStore
-from ._types import Job, Json, Message
+from ._types import Job, Json, Message, Sent
 from .events import Event
 
 P = ParamSpec("P")
@@ -88,6 +90,34 @@ class Client:
         """Like `AsyncClient.follow`. The handler and the store run on two other threads, but never at the same time."""
         with HandlerThreads(1) as thread:
             self._serve(functools.partial(self._async._follow, issuer, store, thread.wrap(handler), until_caught_up))
+
+    def stream(
+        self,
+        to: str,
+        chunks: Iterable[str],
+        *,
+        headers: Headers | None = None,
+        content_type: str = "text/plain",
+        ttl: Duration | None = None,
+        in_reply_to: str | None = None,
+        receipts: bool = True,
+        idempotency_key: str | None = None,
+    ) -> Sent:
+        """Like `AsyncClient.stream`. The calling thread iterates over the chunks. To abort the stream, let them raise."""
+        relay = ChunkRelay()
+        running = self._loop.submit(
+            self._async.stream(
+                to,
+                relay,
+                headers=headers,
+                content_type=content_type,
+                ttl=ttl,
+                in_reply_to=in_reply_to,
+                receipts=receipts,
+                idempotency_key=idempotency_key,
+            )
+        )
+        return relay.pass_on(chunks, running)
 
     def _serve(self, loop: Callable[[], Coroutine[Any, Any, None]]) -> None:
         """Runs the loop. If a signal handler raises, or the program exits under a daemon thread, running handlers finish."""

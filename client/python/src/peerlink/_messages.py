@@ -13,6 +13,7 @@ from ._consumer import LOG, POLL_SECONDS, Handling
 from ._durations import Duration, duration, seconds
 from ._errors import NoReplyError, PeerLinkError
 from ._replies import send_reply
+from ._streams import Chunks, Stream
 from ._tracking import wait_for_state
 from ._transport import Transport, backoff, segment
 from ._types import Json, Message, Recipient, Scheduled, Sent, Status
@@ -88,6 +89,37 @@ class MessageCalls:
         }
         sent = await self._submit(to, body, query, headers, content_type, idempotency_key)
         return Sent(sent["id"], sent["recipients"])
+
+    async def stream(
+        self,
+        to: str,
+        chunks: Chunks,
+        *,
+        headers: Headers | None = None,
+        content_type: str = "text/plain",
+        ttl: Duration | None = None,
+        in_reply_to: str | None = None,
+        receipts: bool = True,
+        idempotency_key: str | None = None,
+    ) -> Sent:
+        """Sends one message whose text grows chunk by chunk, and returns once its last edit is stored.
+
+        The call waits out rate limits and outages. If it is cancelled, if the chunks raise, or if the text outgrows the body
+        limit, the message ends as aborted, and the call raises the cause. With the same `idempotency_key` and the same first
+        chunk, a repeat rewrites the same message.
+        """
+        query = {"ttl": duration(ttl), "in_reply_to": in_reply_to, "receipts": None if receipts else "none"}
+        key = str(uuid.uuid4()) if idempotency_key is None else idempotency_key
+
+        async def send(text: bytes, type: str) -> Sent:
+            sent = await self._submit(to, text, query, headers, type, key)
+            return Sent(sent["id"], sent["recipients"])
+
+        async def edit(id: str, text: bytes, type: str, version: int | None) -> Json:
+            patch = partial(self._transport.request, "PATCH", message_path(id), query={"version": version}, repeatable=True)
+            return await patch(body=text, headers={"Content-Type": type})
+
+        return await Stream(send, edit, content_type).run(chunks)
 
     async def schedule(
         self,

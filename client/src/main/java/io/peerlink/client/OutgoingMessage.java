@@ -193,6 +193,10 @@ public final class OutgoingMessage {
         return orderKey.isEmpty() ? Optional.empty() : Optional.of(orderKey);
     }
 
+    OutgoingMessage withContentType(String type) {
+        return new OutgoingMessage(to, body, type, ttl, sealed, metadata, receipts, idempotencyKey, orderKey);
+    }
+
     boolean wantsReceipts() {
         return receipts;
     }

@@ -116,6 +116,26 @@ public interface PeerLinkClient extends AutoCloseable {
         throw new UnsupportedOperationException("this implementation has no requests");
     }
 
+    /**
+     * Sends one message whose text grows chunk by chunk, and blocks until its last edit is stored. If the chunks throw or the thread is
+     * interrupted, the message ends as aborted. {@link #openStream} takes options, and does not block.
+     *
+     * @throws PeerLinkException if the stream fails, for example with BODY_TOO_LARGE
+     */
+    default SendReceipt stream(String to, Iterable<String> chunks) {
+        return MessageStream.drain(this, to, chunks.iterator());
+    }
+
+    /**
+     * Starts a message that grows while it is written. With an idempotency key and the same first chunk, a repeat rewrites the same message.
+     *
+     * @param first the first chunk in UTF-8, which may be empty, with the message's options
+     * @throws IllegalArgumentException if the message is sealed
+     */
+    default MessageStream openStream(OutgoingMessage first) {
+        throw new UnsupportedOperationException("this implementation has no streams");
+    }
+
     /** Returns the operations on the settings of groups, and the list of public groups. */
     default Groups groupSettings() {
         throw new UnsupportedOperationException("this implementation has no group settings");

@@ -240,6 +240,11 @@ final class SessionClient implements PeerLinkClient {
     }
 
     @Override
+    public MessageStream openStream(OutgoingMessage first) {
+        return MessageStream.open(this, parts.session().queries(), first);
+    }
+
+    @Override
     public Chat chat() {
         return chat;
     }

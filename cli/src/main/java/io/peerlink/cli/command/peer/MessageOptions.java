@@ -4,6 +4,7 @@ import io.peerlink.cli.connect.EndToEnd;
 import io.peerlink.client.ClientBuilder;
 import io.peerlink.client.OutgoingMessage;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -56,7 +57,24 @@ final class MessageOptions {
     }
 
     OutgoingMessage message() throws IOException {
-        OutgoingMessage message = body();
+        return withOptions(body());
+    }
+
+    /** Throws unless the content is text from standard input. */
+    void requireStreamable() {
+        if (file != null || encrypt || orderKey != null || !(text.isEmpty() || text.equals(List.of("-")))) {
+            throw new IllegalArgumentException(
+                    "--stream reads standard input, and takes no TEXT, --file, --encrypt or --order-key");
+        }
+    }
+
+    OutgoingMessage firstChunk(String chunk) {
+        return withOptions(OutgoingMessage.bytes(
+                to, chunk.getBytes(StandardCharsets.UTF_8), contentType == null ? OutgoingMessage.TEXT : contentType));
+    }
+
+    private OutgoingMessage withOptions(OutgoingMessage bare) {
+        OutgoingMessage message = bare;
         for (Map.Entry<String, String> header : headers.entrySet()) {
             message = message.withHeader(header.getKey(), header.getValue());
         }

@@ -21,6 +21,7 @@ import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -42,6 +43,7 @@ import picocli.CommandLine.Spec;
             "  peerlink --id alice send team -f report.txt --ttl 1h --wait delivered",
             "  peerlink --id alice send bob --delay 10m stand-up starts now",
             "  date | peerlink --id alice send bob -",
+            "  ./answer.sh | peerlink --id bot send bob --stream",
             "  peerlink --id alice send bob --encrypt for your eyes only"
         })
 public final class SendCommand implements Callable<Integer> {
@@ -87,6 +89,9 @@ public final class SendCommand implements Callable<Integer> {
             description = "send it at this time, as YYYY-MM-DDThh:mm; without Z or an offset, in local time")
     private @Nullable Instant at;
 
+    @Option(names = "--stream", description = "send standard input as it arrives, as one message that grows")
+    private boolean stream;
+
     @Override
     public Integer call() throws Exception {
         if (noReceipts && waitFor != WaitFor.SENT) {
@@ -98,8 +103,10 @@ public final class SendCommand implements Callable<Integer> {
         if ((delay != null || at != null) && waitFor != WaitFor.SENT) {
             throw new IllegalArgumentException("a scheduled message cannot be awaited; omit --wait");
         }
-        OutgoingMessage bare = noReceipts ? content.message().withoutReceipts() : content.message();
-        OutgoingMessage message = ttl == null ? bare : bare.withTtl(ttl);
+        if (stream) {
+            return stream();
+        }
+        OutgoingMessage message = withOptions(content.message());
         return PeerTask.run(Objects.requireNonNull(spec), content::withKeys, task -> {
             OutgoingMessage complete = replyTo == null
                     ? message
@@ -113,12 +120,36 @@ public final class SendCommand implements Callable<Integer> {
                                         : schedules.sendAfter(complete, Objects.requireNonNull(delay)))));
                 return;
             }
-            SendReceipt receipt = task.await(task.client().sendAsync(complete));
-            task.printer().print(new OutputEvent.Sent(receipt.id(), content.to(), receipt.recipients()));
-            if (waitFor != WaitFor.SENT) {
-                awaitRecipients(task, receipt);
-            }
+            report(task, task.await(task.client().sendAsync(complete)));
         });
+    }
+
+    private int stream() throws Exception {
+        if (delay != null || at != null) {
+            throw new IllegalArgumentException("a stream cannot be scheduled; omit --delay and --at");
+        }
+        content.requireStreamable();
+        return PeerTask.run(Objects.requireNonNull(spec), task -> {
+            Optional<MessageId> original = replyTo == null
+                    ? Optional.empty()
+                    : Optional.of(task.await(ConversationName.resolveMessage(task.client(), replyTo)));
+            report(task, InputStreaming.run(System.in, chunk -> {
+                OutgoingMessage first = withOptions(content.firstChunk(chunk));
+                return task.client().openStream(original.map(first::inReplyTo).orElse(first));
+            }));
+        });
+    }
+
+    private OutgoingMessage withOptions(OutgoingMessage message) {
+        OutgoingMessage bare = noReceipts ? message.withoutReceipts() : message;
+        return ttl == null ? bare : bare.withTtl(ttl);
+    }
+
+    private void report(PeerTask task, SendReceipt receipt) throws InterruptedException {
+        task.printer().print(new OutputEvent.Sent(receipt.id(), content.to(), receipt.recipients()));
+        if (waitFor != WaitFor.SENT) {
+            awaitRecipients(task, receipt);
+        }
     }
 
     /** Polls the status until every recipient reaches the state. Unlike a subscription, a query cannot miss a receipt. */

@@ -1,0 +1,342 @@
+package io.peerlink.client;
+
+import com.google.protobuf.ByteString;
+import io.peerlink.client.outbox.PendingRequest;
+import io.peerlink.client.session.Queries;
+import io.peerlink.client.session.Rpc;
+import io.peerlink.protocol.v1.EditMessageRequest;
+import io.peerlink.text.BodyCharset;
+import java.io.ByteArrayOutputStream;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Iterator;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A message whose text grows while it is written, such as an AI agent's answer. Obtain an instance from {@link PeerLinkClient#openStream}.
+ * Thread-safe, and no method blocks.
+ *
+ * <p>The stream sends its first chunk, and then edits the message: at most every 250 ms, and with at most 64 KiB per second. The content type has
+ * the parameter {@code stream=open}, and finally {@code done} or {@code aborted}. The stream waits out rate limits and outages.
+ */
+public final class MessageStream implements AutoCloseable {
+    private static final Logger LOGGER = LoggerFactory.getLogger(MessageStream.class);
+    private static final Pattern PARAMETER = Pattern.compile("(?i);\\s*stream=[^;]*");
+    private static final long INTERVAL_MS = 250;
+    private static final long BYTES_PER_SECOND = 64 * 1_024;
+    private static final long BACKOFF_MS_MAX = 5_000;
+    /** How long an aborted stream waits out an outage to record its end. */
+    private static final Duration ABORT_PATIENCE = Duration.ofSeconds(60);
+    /** No router accepts a larger body. */
+    private static final int BODY_BYTES_MAX = 1 << 20;
+
+    private enum State {
+        OPEN,
+        DONE,
+        ABORTED
+    }
+
+    private final PeerLinkClient client;
+    private final Queries queries;
+    private final OutgoingMessage first;
+    private final String type;
+    private final CompletableFuture<SendReceipt> sent = new CompletableFuture<>();
+    private final CompletableFuture<SendReceipt> ended = new CompletableFuture<>();
+
+    /** The text so far. Guarded by this object's lock, as are the fields up to {@code changed}. */
+    private final ByteArrayOutputStream text = new ByteArrayOutputStream();
+    /** The first half of a surrogate pair whose second half is in the next chunk. */
+    private String heldBack = "";
+
+    private State state = State.OPEN;
+    private long abortedNanos;
+    private @Nullable PeerLinkException failure;
+    private CompletableFuture<Void> changed = new CompletableFuture<>();
+
+    /** The size of the text that the routers have. This field and the next two belong to the one write in progress. */
+    private int writtenBytes;
+
+    private long version;
+    private boolean versioned = true;
+
+    private MessageStream(PeerLinkClient client, Queries queries, OutgoingMessage message) {
+        this.client = client;
+        this.queries = queries;
+        this.type = PARAMETER
+                .matcher(BodyCharset.labelledUtf8(message.contentType()))
+                .replaceAll("");
+        if (message.isSealed()
+                || message.withContentType(typeIn(State.ABORTED))
+                        .validate(Integer.MAX_VALUE)
+                        .filter(fault -> fault.code() == ErrorCode.BAD_CONTENT_TYPE)
+                        .isPresent()) {
+            throw new IllegalArgumentException(
+                    "a stream cannot be sealed, and its content type can have at most 111 characters");
+        }
+        this.first = message.withContentType(typeIn(State.OPEN))
+                .withIdempotencyKey(message.idempotencyKey()
+                        .orElseGet(() -> UUID.randomUUID().toString()));
+        this.text.writeBytes(message.sharedBody());
+        this.writtenBytes = message.size();
+    }
+
+    static MessageStream open(PeerLinkClient client, Queries queries, OutgoingMessage message) {
+        MessageStream stream = new MessageStream(client, queries, message);
+        stream.send(0);
+        return stream;
+    }
+
+    /** See {@link PeerLinkClient#stream}. */
+    static SendReceipt drain(PeerLinkClient client, String to, Iterator<String> chunks) {
+        String start = "";
+        do {
+            start += chunks.hasNext() ? chunks.next() : "";
+        } while (endsInsidePair(start) && chunks.hasNext());
+        MessageStream stream = client.openStream(OutgoingMessage.text(to, start));
+        try {
+            try {
+                while (!Thread.currentThread().isInterrupted() && chunks.hasNext()) {
+                    stream.append(chunks.next());
+                }
+                if (!Thread.currentThread().isInterrupted()) {
+                    stream.finish();
+                }
+            } finally {
+                // The caller may close the client next, so the last edit must be stored first.
+                stream.abort().exceptionally(cause -> null).get();
+            }
+            return stream.ended.join();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new PeerLinkException(
+                    ErrorCode.INTERRUPTED, "the stream was interrupted", "The message ends as aborted.", false, e);
+        } catch (CompletionException | ExecutionException e) {
+            throw refusal(e);
+        }
+    }
+
+    /** Returns a future that completes once the first chunk is stored. */
+    public CompletableFuture<SendReceipt> sent() {
+        return sent.copy();
+    }
+
+    /** Returns a future that completes once the last edit is stored, or fails with the cause that ended the stream. */
+    public CompletableFuture<SendReceipt> ended() {
+        return ended.copy();
+    }
+
+    /**
+     * Adds a chunk to the text.
+     *
+     * @throws PeerLinkException the cause that has aborted the stream, such as BODY_TOO_LARGE if the text outgrows the routers' limit
+     * @throws IllegalStateException if the stream was finished or aborted
+     */
+    public void append(String chunk) {
+        int bytesMax = client.attachment()
+                .map(known -> known.limits().bodyBytesMax())
+                .filter(limit -> limit > 0)
+                .orElse(BODY_BYTES_MAX);
+        try {
+            add(chunk, bytesMax);
+        } finally {
+            wake();
+        }
+    }
+
+    private synchronized void add(String chunk, int bytesMax) {
+        if (state != State.OPEN) {
+            throw failure != null ? failure : new IllegalStateException("the stream has ended");
+        }
+        String joined = heldBack + chunk;
+        int end = joined.length() - (endsInsidePair(joined) ? 1 : 0);
+        byte[] bytes = joined.substring(0, end).getBytes(StandardCharsets.UTF_8);
+        if (bytes.length > bytesMax - text.size()) {
+            throw fail(PendingRequest.tooLarge(text.size() + bytes.length, bytesMax));
+        }
+        heldBack = joined.substring(end);
+        text.writeBytes(bytes);
+    }
+
+    private static boolean endsInsidePair(String chunk) {
+        return !chunk.isEmpty() && Character.isHighSurrogate(chunk.charAt(chunk.length() - 1));
+    }
+
+    /** Ends the stream as {@code done}, unless it has ended. Returns {@link #ended}. */
+    public CompletableFuture<SendReceipt> finish() {
+        return end(State.DONE);
+    }
+
+    /** Ends the stream as {@code aborted}, with its text so far, unless it has ended. Returns {@link #ended}. */
+    public CompletableFuture<SendReceipt> abort() {
+        return end(State.ABORTED);
+    }
+
+    /** Aborts the stream unless it has ended. It does not wait for the last edit. */
+    @Override
+    public void close() {
+        var unused = abort();
+    }
+
+    private CompletableFuture<SendReceipt> end(State last) {
+        synchronized (this) {
+            if (state == State.OPEN) {
+                state = last;
+                abortedNanos = System.nanoTime();
+            }
+        }
+        wake();
+        return ended();
+    }
+
+    /** Returns the stream's first failure. */
+    private synchronized PeerLinkException fail(PeerLinkException cause) {
+        if (failure == null) {
+            failure = cause;
+            state = State.ABORTED;
+            abortedNanos = System.nanoTime();
+        }
+        return failure;
+    }
+
+    private void wake() {
+        CompletableFuture<Void> waiting;
+        synchronized (this) {
+            waiting = changed;
+        }
+        waiting.complete(null);
+    }
+
+    private void send(int failures) {
+        var unused = attempt(() -> client.sendAsync(first)).whenComplete((receipt, thrown) -> {
+            if (thrown == null) {
+                after(paceMs(first.size()), () -> edit(receipt, 0));
+                sent.complete(receipt);
+            } else if (!retries(refusal(thrown), failures, () -> send(failures + 1))) {
+                sent.completeExceptionally(refusal(thrown));
+                ended.completeExceptionally(fail(refusal(thrown)));
+            }
+        });
+    }
+
+    /** Writes the current text and state once they differ from the routers'. */
+    private void edit(SendReceipt message, int failures) {
+        byte[] body;
+        State shown;
+        synchronized (this) {
+            if (state == State.OPEN && text.size() == writtenBytes) {
+                changed = new CompletableFuture<>();
+                var unused = changed.thenRun(() -> after(0, () -> edit(message, 0)));
+                return;
+            }
+            body = text.toByteArray();
+            shown = state;
+        }
+        // With the time as its version, the repeat of a stream overtakes the late edits of the earlier attempt.
+        version = Math.max(version + 1, System.currentTimeMillis());
+        EditMessageRequest request = EditMessageRequest.newBuilder()
+                .setConversation(message.id().conversation())
+                .setSequence(message.id().sequence())
+                .setBody(ByteString.copyFrom(body))
+                .setContentType(typeIn(shown))
+                .setVersion(versioned ? version : 0)
+                .build();
+        long startNanos = System.nanoTime();
+        var unused = attempt(() -> queries.call(Rpc.EDIT_MESSAGE, request)).whenComplete((response, thrown) -> {
+            long restMs = paceMs(body.length) - TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos);
+            if (thrown != null) {
+                refused(message, refusal(thrown), failures, shown == State.ABORTED && body.length == writtenBytes);
+            } else if (versioned && response.getVersion() > version) {
+                version = response.getVersion();
+                after(restMs, () -> edit(message, 0));
+            } else if (shown == State.OPEN) {
+                writtenBytes = body.length;
+                after(restMs, () -> edit(message, 0));
+            } else {
+                conclude(message);
+            }
+        });
+    }
+
+    private void refused(SendReceipt message, PeerLinkException error, int failures, boolean wasLastResort) {
+        if (error.code() == ErrorCode.UPGRADE_PENDING && versioned) {
+            versioned = false;
+            after(0, () -> edit(message, 0));
+        } else if (!retries(error, failures, () -> edit(message, failures + 1))) {
+            PeerLinkException cause = fail(error);
+            if (wasLastResort) {
+                ended.completeExceptionally(cause);
+            } else {
+                dropUnwrittenText();
+                after(INTERVAL_MS, () -> edit(message, 0));
+            }
+        }
+    }
+
+    private synchronized void dropUnwrittenText() {
+        byte[] all = text.toByteArray();
+        text.reset();
+        text.write(all, 0, writtenBytes);
+    }
+
+    private void conclude(SendReceipt message) {
+        PeerLinkException cause;
+        synchronized (this) {
+            cause = failure;
+        }
+        if (cause == null) {
+            ended.complete(message);
+        } else {
+            ended.completeExceptionally(cause);
+        }
+    }
+
+    /** Schedules the next attempt and returns true, if the error is temporary. */
+    private synchronized boolean retries(PeerLinkException error, int failures, Runnable next) {
+        boolean isOverdue = state == State.ABORTED && System.nanoTime() - abortedNanos > ABORT_PATIENCE.toNanos();
+        if (!(error.retryable() || error.code() == ErrorCode.OUTCOME_UNKNOWN) || isOverdue) {
+            return false;
+        }
+        if (error.code() != ErrorCode.RATE_LIMITED) {
+            LOGGER.warn("a stream retries after {}", error.toString());
+        }
+        long backoffMs = Math.min(BACKOFF_MS_MAX, INTERVAL_MS << Math.min(failures, 10));
+        after(Math.max(INTERVAL_MS, error.retryAfter().map(Duration::toMillis).orElse(backoffMs)), next);
+        return true;
+    }
+
+    private String typeIn(State shown) {
+        return type + "; stream=" + shown.name().toLowerCase(Locale.ROOT);
+    }
+
+    private static long paceMs(int bytes) {
+        return Math.max(INTERVAL_MS, bytes * 1_000L / BYTES_PER_SECOND);
+    }
+
+    private static void after(long delayMs, Runnable task) {
+        CompletableFuture.delayedExecutor(delayMs, TimeUnit.MILLISECONDS).execute(task);
+    }
+
+    private static <T> CompletableFuture<T> attempt(Supplier<CompletableFuture<T>> call) {
+        return CompletableFuture.completedFuture(call).thenCompose(Supplier::get);
+    }
+
+    private static PeerLinkException refusal(Throwable thrown) {
+        Throwable cause = thrown instanceof CompletionException || thrown instanceof ExecutionException
+                ? Objects.requireNonNull(thrown.getCause())
+                : thrown;
+        return cause instanceof PeerLinkException error
+                ? error
+                : new PeerLinkException(ErrorCode.INTERNAL, "the stream failed: " + cause, "", false, cause);
+    }
+}
