@@ -62,7 +62,7 @@
       <resource>
         <directory>${project.basedir}/../client/js/src</directory>
         <targetPath>io/peerlink/server/console/peerlink</targetPath>
-        <excludes><exclude>file-store.js</exclude></excludes>
+        <excludes><exclude>file-store.js</exclude><exclude>react.js</exclude></excludes>
       </resource>
     </resources>
     <plugins>

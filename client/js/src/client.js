@@ -15,6 +15,7 @@ import { Replies } from "./replies.js";
 import { Requests } from "./requests.js";
 import { scheduleRequest } from "./schedules.js";
 import { Signals } from "./signals.js";
+import { Stream } from "./stream.js";
 import { Subscription } from "./subscription.js";
 import { backoff, sleep, until } from "./time.js";
 import { Timeline } from "./timeline/timeline.js";
@@ -144,6 +145,20 @@ export class PeerLinkClient {
   }
 
   /**
+   * Sends one message whose text grows chunk by chunk, and resolves once its last edit is stored. It waits out rate limits and outages.
+   * If the signal aborts, the chunks throw or the text outgrows the body limit, the message ends as aborted, and the promise rejects with
+   * the cause. With the same `idempotencyKey` and the same first chunk, a repeat rewrites the same message.
+   * @param {string} to a peer or a group
+   * @param {import("./stream.js").Chunks} chunks
+   * @param {import("./stream.js").StreamOptions} [options]
+   * @returns {Promise<Sent>}
+   */
+  async stream(to, chunks, options = {}) {
+    const bodyBytesMax = () => this.#connection.attached?.body_bytes_max;
+    return new Stream({ send: this.send.bind(this, to), http: this.http, bodyBytesMax, failure: () => this.#failure }, options).run(chunks);
+  }
+
+  /**
    * Has the routers send a message later, and resolves once the schedule is as durable as a SENT message. A notice reports the result.
    * @param {string} to
    * @param {string | Uint8Array} content
@@ -191,7 +206,7 @@ export class PeerLinkClient {
    */
   reply(message, content, options = {}) {
     const reply = { receipts: false, ...options, inReplyTo: message.id };
-    return this.#replies.send(message, (isWanted) => this.#send(message.sender, content, reply, undefined, isWanted));
+    return this.#replies.send(message, (isWanted) => this.#send(message.sender, content, reply, isWanted));
   }
 
   /** @param {string} name */
@@ -357,6 +372,7 @@ export class PeerLinkClient {
       stalled: (error) => {
         if (this.#state === "connected") this.#report(error);
       },
+      report: this.#report.bind(this),
       notify: this.#notify.bind(this),
     };
   }
@@ -376,11 +392,10 @@ export class PeerLinkClient {
    * @param {string} to
    * @param {string | Uint8Array} content
    * @param {SendOptions} options
-   * @param {object} [series]
    * @param {() => boolean} [isWanted]
    */
-  async #send(to, content, options, series, isWanted) {
-    const sent = /** @type {Sent} */ (await this.#submit({ ...sendRequest(to, content, options), series, isWanted }));
+  async #send(to, content, options, isWanted) {
+    const sent = /** @type {Sent} */ (await this.#submit({ ...sendRequest(to, content, options), isWanted }));
     this.#feed.sent(sent.conversation);
     return sent;
   }
@@ -511,7 +526,7 @@ async function identify(http, limits, deadline) {
     try {
       return await http.request("GET", "/v1/me", { timeoutMs: Math.min(limits.attachTimeoutMs, limits.connectTimeoutMs) });
     } catch (error) {
-      const delay = backoff(failures, limits.reconnectMinMs, limits.reconnectMaxMs);
+      const delay = Object(error).retryAfterMs ?? backoff(failures, limits.reconnectMinMs, limits.reconnectMaxMs);
       if (!(error instanceof PeerLinkError && error.retryable) || performance.now() + delay > deadline) throw error;
       await sleep(delay);
     }

@@ -4,7 +4,7 @@ import { labelledUtf8 } from "./charset.js";
 import { Credentials } from "./credentials.js";
 import { outcomeUnknown, PeerLinkError, unavailable } from "./errors.js";
 import { createOrJoin, ManagedGroup } from "./membership.js";
-import { parseId, withCancellation } from "./messages.js";
+import { parseId, sendRequest, toBase64, withCancellation } from "./messages.js";
 import { checkedSegment, limitsOf, reportUnknownOptions, retentionOf, urlsOf } from "./options.js";
 import { ForeignResponse, resultOf } from "./responses.js";
 import { Tokens } from "./tokens.js";
@@ -125,8 +125,26 @@ export class HttpApi {
   }
 
   /**
+   * Sends a message without a session. A back end sends as a user with an `HttpApi` that has the user's JWT. With an `idempotencyKey`, the
+   * call is safe to repeat.
+   * @param {string} to a peer, a group or a queue
+   * @param {string | Uint8Array} content
+   * @param {import("./messages.js").SendOptions} [options]
+   * @returns {Promise<{id: string, to: string, recipients: number}>}
+   */
+  async send(to, content, options = {}) {
+    const { send } = sendRequest(to, content, options).request;
+    const headers = Object.fromEntries(send.headers.map(({ name, value }) => [`PeerLink-Header-${name}`, atob(toBase64(new TextEncoder().encode(value)))]));
+    headers["Content-Type"] = send.content_type || "text/plain; charset=utf-8";
+    if (send.idempotency_key) headers["Idempotency-Key"] = send.idempotency_key;
+    const query = { ttl: send.ttl_ms && `${send.ttl_ms}ms`, in_reply_to: send.in_reply_to, receipts: send.no_receipts ? "none" : undefined, order_key: send.order_key };
+    return this.request("POST", `/v1/conversations/${checkedSegment("to", to)}/messages`, { query, headers, body: content });
+  }
+
+  /**
    * @param {string} name a peer or a group
-   * @param {{before?: number, after?: number, states?: boolean, limit?: number}} [page] `states` counts the recipients of this peer's messages
+   * @param {{before?: number, after?: number, states?: boolean, limit?: number, idempotency_key?: string}} [page] `states` counts the
+   *     recipients of this peer's messages. `idempotency_key` returns only the message that this peer sent with that key.
    * @returns {Promise<HistoryPage>}
    */
   history(name, page) {
@@ -536,7 +554,9 @@ export class HttpApi {
         const reason = `no valid response from ${url.origin}${foreign ? ` (${foreign.message})` : ""}`;
         if (error instanceof PeerLinkError) failure = error;
         else if (method === "GET" || wasRefused(error)) failure = unavailable(reason, error, foreign?.hint);
-        else throw outcomeUnknown(foreign?.hint ? `${reason}; ${foreign.hint}` : reason, error);
+        else failure = outcomeUnknown(foreign?.hint ? `${reason}; ${foreign.hint}` : reason, error);
+        failure.retryAfterMs ??= foreign?.retryAfterMs;
+        if (failure.code === "OUTCOME_UNKNOWN") throw failure;
       } finally {
         clearTimeout(timer);
         call.abort();

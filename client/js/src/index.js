@@ -7,6 +7,8 @@ export { HttpApi } from "./http.js";
 /** @typedef {import("./messages.js").Receipt} Receipt */
 /** @typedef {import("./messages.js").SendOptions} SendOptions */
 /** @typedef {import("./messages.js").Sent} Sent */
+/** @typedef {import("./stream.js").Chunks} Chunks */
+/** @typedef {import("./stream.js").StreamOptions} StreamOptions */
 /** @typedef {import("./messages.js").Content} Content */
 /** @typedef {import("./schedules.js").ScheduleOptions} ScheduleOptions */
 /** @typedef {import("./schedules.js").Scheduled} Scheduled */

@@ -11,7 +11,6 @@ const LARGE_FILES = "store the content elsewhere and send a reference; see docs/
  * @property {Outgoing} request
  * @property {number} bytes
  * @property {number} bodyBytes
- * @property {object | undefined} series the requests of one series fail together, so that their owner can repeat them in order
  * @property {(() => boolean) | undefined} isWanted while it holds, a written request waits for its outcome beyond the timeout
  * @property {(result: unknown) => void} resolve
  * @property {(error: PeerLinkError) => void} reject
@@ -59,10 +58,10 @@ export class Outbox {
   }
 
   /**
-   * @param {{request: Outgoing, bytes?: number, bodyBytes?: number, series?: object, isWanted?: () => boolean}} item
+   * @param {{request: Outgoing, bytes?: number, bodyBytes?: number, isWanted?: () => boolean}} item
    * @returns {Promise<unknown>} a Sent for a send, or a Scheduled if it has a schedule
    */
-  submit({ request, bytes = 0, bodyBytes = 0, series, isWanted }) {
+  submit({ request, bytes = 0, bodyBytes = 0, isWanted }) {
     const { maxOutboxRequests, maxOutboxBytes, requestTimeoutMs } = this.#limits;
     return new Promise((resolve, reject) => {
       if (bytes > maxOutboxBytes) throw new PeerLinkError("BODY_TOO_LARGE", "the message is larger than maxOutboxBytes", { hint: `raise that option, or ${LARGE_FILES}` });
@@ -70,7 +69,7 @@ export class Outbox {
         throw new PeerLinkError("OUTBOX_FULL", "too many requests await their outcome", { hint: "await earlier sends", retryable: true });
       }
       /** @type {Entry} */
-      const entry = { request, bytes, bodyBytes, series, isWanted, resolve, reject, timer: setTimeout(() => this.#timeOut(entry), requestTimeoutMs) };
+      const entry = { request, bytes, bodyBytes, isWanted, resolve, reject, timer: setTimeout(() => this.#timeOut(entry), requestTimeoutMs) };
       this.#waiting.add(entry);
       this.#bytes += bytes;
       if (!this.#flushScheduled) queueMicrotask(() => this.#flush());
@@ -120,9 +119,7 @@ export class Outbox {
    * @param {string} reason
    */
   forgetIncarnation(reason) {
-    const written = [...this.#unsettled.values()];
-    for (const entry of written) this.#release(entry).reject(outcomeUnknown(reason));
-    this.#withdraw(written, unavailable("an earlier request has no outcome"));
+    for (const entry of this.#unsettled.values()) this.#release(entry).reject(outcomeUnknown(reason));
     this.#unsettled.clear();
     this.#nextSequence = this.#nextToWrite = 1;
   }
@@ -181,25 +178,14 @@ export class Outbox {
     const remainingMs = this.#progressAt + this.#limits.requestTimeoutMs - performance.now();
     if (remainingMs > 0) {
       entry.timer = setTimeout(() => this.#timeOut(entry), remainingMs);
-    } else if (this.#waiting.has(entry)) {
-      this.#withdraw([entry], unavailable("the request timed out before it was sent", this.#connection.lastError));
+    } else if (this.#waiting.delete(entry)) {
+      this.#release(entry).reject(unavailable("the request timed out before it was sent", this.#connection.lastError));
     } else if (entry.isWanted?.()) {
       entry.timer = setTimeout(() => this.#timeOut(entry), WANTED_CHECK_MS);
     } else {
       // It stays in the outbox, because later sequences cannot be applied without it.
       entry.reject(outcomeUnknown("no outcome arrived in time", this.#connection.lastError));
     }
-  }
-
-  /**
-   * Fails those of the entries that have not been written, and the unwritten rest of their series.
-   * @param {Entry[]} entries
-   * @param {PeerLinkError} error
-   */
-  #withdraw(entries, error) {
-    const series = new Set(entries.flatMap((entry) => entry.series ?? []));
-    const affected = series.size > 0 ? [...this.#waiting].filter((entry) => entry.series && series.has(entry.series)) : [];
-    for (const entry of [...affected, ...entries]) if (this.#waiting.delete(entry)) this.#release(entry).reject(error);
   }
 
   /** @param {Entry} entry */

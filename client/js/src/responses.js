@@ -1,5 +1,6 @@
 // Reads HTTP responses, which may come from a router or from a proxy in front of it.
 import { fromRouter, PeerLinkError } from "./errors.js";
+import { retryAfterMs } from "./time.js";
 
 /** @type {Record<number, string>} */
 const PROXY_HINTS = {
@@ -11,11 +12,12 @@ const PROXY_HINTS = {
 
 /** An error response that no router wrote. The request may have reached a router. */
 export class ForeignResponse extends Error {
-  /** @param {number} status */
-  constructor(status) {
+  /** @param {Response} response */
+  constructor({ status, headers }) {
     super(`HTTP status ${status}`);
     /** @type {string | undefined} */
     this.hint = PROXY_HINTS[status];
+    this.retryAfterMs = retryAfterMs(headers);
   }
 }
 
@@ -38,7 +40,7 @@ export async function resultOf(response, onProgress) {
       hint: "raise the proxy's limit to limits.body-bytes (nginx: client_max_body_size)",
     });
   }
-  throw new ForeignResponse(response.status);
+  throw new ForeignResponse(response);
 }
 
 /**

@@ -26,6 +26,17 @@ export function backoff(failures, firstMs, maxMs) {
 }
 
 /**
+ * Returns the wait that a response states, of at most a day.
+ * @param {{get: (name: string) => string | null}} headers
+ */
+export function retryAfterMs(headers) {
+  const header = headers.get("Retry-After") ?? "";
+  // Without a Date header, the device's clock has to serve.
+  const ms = /^[\d.]+$/.test(header) ? Number(header) * 1_000 : Date.parse(header) - (Date.parse(headers.get("Date") ?? "") || Date.now());
+  return ms > 0 ? Math.min(Math.ceil(ms), 86_400_000) : undefined;
+}
+
+/**
  * Waits until the condition holds or the deadline passes, and returns whether it holds.
  * @param {() => boolean} condition
  * @param {number} deadline on the clock of `performance.now()`

@@ -20,6 +20,7 @@ import { reportUnknown } from "./unknown-options.js";
  * @property {AbortSignal} signal aborts when the handler should stop: after a cancellation, a lost lease, the time limit or `close`
  * @property {(reason: string) => void} reject makes the job a dead letter once the handler ends
  * @property {(delayMs: number, reason?: string) => void} retryAfter releases the job with this delay once the handler ends
+ * @property {() => void} returnToQueue makes the job available again once the handler ends, without counting the attempt
  * @property {(content: string | Uint8Array, options?: SendOptions) => Promise<Sent>} reply
  */
 
@@ -202,6 +203,7 @@ export class Worker {
         const delay = `${delayMs === 0 ? 0 : positive("delayMs", Math.ceil(delayMs), DELAY_MAX_MS)}ms`;
         result = { action: "release", reason: reasonOf(reason), delay };
       },
+      returnToQueue: () => void (result = { action: "return" }),
       reply: async (content, options) => {
         await requireLease();
         return this.#host.reply(job, content, options);
@@ -302,8 +304,10 @@ export class Worker {
       } catch (error) {
         if (!isTransient(error)) throw error;
         if (error instanceof PeerLinkError && refusals.record(error)) this.#host.report(error);
+        // After other errors, the next router may serve the call at once.
+        const statedMs = Object(error).code === "RATE_LIMITED" ? Object(error).retryAfterMs : undefined;
+        await sleep(statedMs ?? backoff(failures, 50, 1_000), signal);
       }
-      await sleep(backoff(failures, 50, 1_000), signal);
     }
   }
 }

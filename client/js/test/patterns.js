@@ -99,6 +99,26 @@ test("a request gets its reply or its state, and the subscription does not see t
   assert.deepEqual(seen, ["chat"]);
 });
 
+test("a returned job uses no attempt", async (t) => {
+  const { sender, worker, name } = await queueOf(t, { maxAttempts: 1 });
+  const attempts = [];
+  worker.queue(name).work((job) => attempts.push(job.attempt) === 1 && job.returnToQueue());
+
+  await sender.track((await sender.send(name, "job")).id).delivered();
+
+  assert.deepEqual(attempts, [1, 1]);
+});
+
+test("a send over HTTP takes the options of a session's send", async (t) => {
+  const [alice, bob] = [await peer(t, urls), await peer(t, urls)];
+  const send = () => alice.http.send(bob.name, "grüße", { headers: { mood: "🙂" }, idempotencyKey: "k", ttlMs: 60_000, receipts: false });
+
+  const [{ id }, repeat] = [await send(), await send()];
+
+  const { text, headers, sent_at: sentAt, expires_at: expiresAt } = await bob.http.message(id);
+  assert.deepEqual([repeat.id, text, headers, Date.parse(expiresAt) - Date.parse(sentAt)], [id, "grüße", { mood: "🙂" }, 60_000]);
+});
+
 test("a second device sees its own activity, typing and presence", async (t) => {
   const token = await register(urls);
   const [phone, laptop, bob] = [await peer(t, urls, { token }), await peer(t, urls[1], { token }), await peer(t, urls)];

@@ -5,7 +5,15 @@ import { eventually } from "./support/fake.js";
 import { open, page, problem, stored } from "./support/lists.js";
 
 const done = () => new Response(null, { status: 204 });
-const sentTexts = ({ socket }) => socket.sends.map((send) => send.split(":")[1]);
+
+/** Accepts this many sends, and returns their texts. */
+async function acceptSends({ socket }, count) {
+  for (let sequence = 1; sequence <= count; sequence++) {
+    await eventually(() => socket.sends.length >= sequence);
+    socket.accept(sequence);
+  }
+  return socket.sends.map((send) => send.split(":")[1]);
+}
 
 function goOffline(cluster) {
   cluster.upgrades = false;
@@ -28,8 +36,7 @@ test("messages keep their order after an outage that is longer than the request 
   void timeline.send("3");
   await goOnline(cluster);
 
-  await eventually(() => cluster.socket.sends.length === 3);
-  assert.deepEqual(sentTexts(cluster), ["1", "2", "3"]);
+  assert.deepEqual(await acceptSends(cluster, 3), ["1", "2", "3"]);
 });
 
 test("messages keep their order when the routers have forgotten the session", async (t) => {
@@ -41,8 +48,7 @@ test("messages keep their order when the routers have forgotten the session", as
   cluster.refusals.push({ code: "UNKNOWN_INCARNATION" });
   await goOnline(cluster);
 
-  await eventually(() => cluster.socket.sends.length === 2);
-  assert.deepEqual(sentTexts(cluster), ["1", "2"]);
+  assert.deepEqual(await acceptSends(cluster, 2), ["1", "2"]);
 });
 
 test("a pending item has its content type and headers, and keeps its key", async (t) => {
@@ -53,7 +59,7 @@ test("a pending item has its content type and headers, and keeps its key", async
   assert.deepEqual([contentType, headers], ["application/json", { kind: "photo" }]);
 
   await read(page([stored(1, "{}", "alice")]));
-  assert.deepEqual(timeline.items.map((item) => [item.key, item.pending]), [[key, false]]);
+  assert.deepEqual(timeline.items.map((item) => item.key), [key]);
   cluster.socket.accept(1);
   await sending;
   assert.deepEqual(timeline.items.map((item) => [item.key, item.id]), [[key, "alice~bob/1"]]);
@@ -68,14 +74,16 @@ test("a pending reaction with a stray joiner counts towards the key without it",
   await reacting;
 });
 
-test("changes show at once, and an interrupted one is repeated before the next", async (t) => {
+test("changes show at once, and an interrupted edit is repeated before the next", async (t) => {
   const { timeline, read, next, calls, texts } = await open(t);
   await read(page([stored(1, "original", "alice")]));
   const results = [timeline.edit("alice~bob/1", "first"), timeline.edit("alice~bob/1", "second"), timeline.react("alice~bob/1", "👍")];
   assert.deepEqual([texts(), timeline.items[0].reactions], [["second"], [{ key: "👍", count: 1, mine: true }]]);
 
+  await eventually(() => calls.length === 2);
+  calls.splice(calls.findIndex(({ method }) => method === "PUT"), 1)[0].resolve(done());
   const requests = [];
-  for (const respond of ["fail", "resolve", "resolve", "resolve"]) {
+  for (const respond of ["fail", "resolve", "resolve"]) {
     const call = await next(false);
     assert.deepEqual(calls.filter(({ method }) => method !== "GET"), []);
     requests.push(`${call.method} ${new TextDecoder().decode(call.body)}`);
@@ -83,7 +91,7 @@ test("changes show at once, and an interrupted one is repeated before the next",
   }
 
   assert.deepEqual(await Promise.all(results), [true, true, true]);
-  assert.deepEqual(requests, ["PATCH first", "PATCH first", "PATCH second", "PUT "]);
+  assert.deepEqual(requests, ["PATCH first", "PATCH first", "PATCH second"]);
   assert.deepEqual([texts(), timeline.items[0].changing], [["second"], false]);
 });
 

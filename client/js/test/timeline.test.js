@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { eventually } from "./support/fake.js";
 import { open, page, problem, stored } from "./support/lists.js";
 
 test("a late delivery does not undo an edit, and a late page does not drop a delivery", async (t) => {
@@ -24,16 +25,22 @@ test("an expired revision reloads, and the next read removes a late delivery of 
 });
 
 test("a send appears once if the history overtakes its outcome, and a resumed one keeps its idempotency key", async (t) => {
-  const { cluster, timeline, read, texts } = await open(t);
+  const { cluster, timeline, read, texts, next } = await open(t);
   await read(page([]));
   void timeline.send("hi");
   void timeline.send("hi");
   await read(page([stored(1, "hi", "alice")]));
-  assert.deepEqual(timeline.items.map(({ pending }) => pending), [false, true]);
+  (await next()).resolve(page([stored(1, "hi", "alice")]));
+  await eventually(() => timeline.items.map(({ pending }) => pending).join() === "false,true");
 
   const resumed = await open(t, { saved: timeline.save() });
   const keys = ({ socket }) => socket.sent("requests").flatMap(({ requests }) => requests.map(({ send }) => send.idempotency_key));
   assert.deepEqual(resumed.texts(), texts());
+  for (const each of [cluster, resumed.cluster]) {
+    await eventually(() => keys(each).length === 1);
+    each.socket.accept(1);
+    await eventually(() => keys(each).length === 2);
+  }
   assert.equal(new Set(keys(cluster)).size, 2);
   assert.deepEqual(keys(resumed.cluster), keys(cluster));
 });

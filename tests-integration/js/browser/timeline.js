@@ -73,6 +73,23 @@ test("the console edits, reacts, mutes and renames, and shows all of it as text"
   assert.equal(await phone.evaluate(() => document.documentElement.scrollWidth), 375);
 });
 
+test("the console shows a growing answer, and no edit", async (t) => {
+  const [ann, bot] = [await user("ann"), await user("bot")];
+  const name = await group(KEPT, ann, bot);
+  const page = await openChat(t, ann, name);
+  async function* answer() {
+    yield "One";
+    await message(page, "One").getByText("writing…").waitFor();
+    yield " two";
+    await message(page, "One two").getByText("writing…").waitFor();
+    await page.screenshot({ path: "console-stream.png" });
+  }
+
+  await (await session(t, bot)).stream(name, answer());
+
+  await eventually(() => message(page, "One two").locator(".meta > span").count(), 0);
+});
+
 test("two windows on different routers end with the history, across a leader kill", async (t) => {
   const pick = picker(1);
   const users = [await user("ann"), await user("ben")];

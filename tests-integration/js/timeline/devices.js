@@ -42,10 +42,11 @@ for (const seed of (process.env.TIMELINE_SEEDS ?? "1 2").split(" ").map(Number))
     const [kept, brief] = [await group(KEPT, ann, ben, guest), await group({}, ann, ben, guest)];
     const visitor = await session(t, guest);
     const delay = () => jitter([0, 0, 10, 80]);
+    const limited = () => jitter([true, ...Array(11).fill(false)]);
     const devices = [
-      new Device(t, ann, [kept, brief, ben.name, guest.name], { url: urls[0], delay }),
-      new Device(t, ann, [kept, brief, ben.name], { url: urls[1], delay, maxMessages: 8 }),
-      new Device(t, ben, [kept, brief, ann.name], { url: urls[2], delay, relays: true }),
+      new Device(t, ann, [kept, brief, ben.name, guest.name], { url: urls[0], delay, limited }),
+      new Device(t, ann, [kept, brief, ben.name], { url: urls[1], delay, limited, maxMessages: 8 }),
+      new Device(t, ben, [kept, brief, ann.name], { url: urls[2], delay, limited, relays: true }),
     ];
     await Promise.all(devices.map((device) => device.resume()));
     // Only the intentions for the group that keeps its messages are checked.
@@ -60,7 +61,7 @@ for (const seed of (process.env.TIMELINE_SEEDS ?? "1 2").split(" ").map(Number))
       const [any, own] = [pick(messages), pick(messages.filter((message) => intend.owns(message)))];
       const [key, visited] = [pick(["👍", "a/b"]), pick([kept, brief, ann.name])];
       const running = (action) => () => device.client && action();
-      const send = running(() => intend.send(timeline, text));
+      const send = running(() => intend.send(timeline, pick([text, `${text} `, "ok", "ok"])));
       const edit = running(() => own && intend.edit(timeline, own.id, text));
       const react = running(() => any && intend.react(timeline, any.id, key, true));
       const resume = () => device.resume();
@@ -109,6 +110,7 @@ for (const seed of (process.env.TIMELINE_SEEDS ?? "1 2").split(" ").map(Number))
             await assertCurrent(device, timeline).catch((error) => (tolerate(error), assert.deepEqual(timeline.items, [])));
           });
         }
+        assert.deepEqual(device.faults, []);
         await passes(() => assertListed(device, ({ name }) => name === kept));
         await passes(() => device.list.refresh().then(() => assertListed(device, () => true)));
         intentions.get(device).kept.assertStored((await device.user.http.history(kept, { limit: 1_000 })).messages);

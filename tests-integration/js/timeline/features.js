@@ -32,6 +32,34 @@ for (const length of [50, 3_000]) {
   });
 }
 
+test("a read mark without a number clears the count of another tab at once", async (t) => {
+  const [ann, ben] = [await user("ann"), await user("ben")];
+  const name = await group(KEPT, ann, ben);
+  const list = (await session(t, ann)).conversationList({ refreshMs: 3_600_000 });
+  const other = await session(t, ben);
+  await other.track((await other.send(name, "hello")).id).delivered(ann.name);
+  await passes(() => assert.equal(list.items[0]?.unread, 1));
+  await sleep(300);
+
+  await ann.http.request("POST", `/v1/conversations/${name}/read`);
+
+  await passes(() => assert.equal(list.items[0].unread, 0));
+});
+
+test("quick messages keep their order at an issuer's rate limit", async (t) => {
+  const client = await session(t, { token: process.env.LIMITED_JWT });
+  const ben = await user("ben");
+  await Promise.allSettled(Array.from({ length: 610 }, () => client.send(client.name, "uses the allowance")));
+  const timeline = client.timeline(ben.name);
+  let waited = false;
+  timeline.subscribe((items) => (waited ||= items.some(({ waitingUntil }) => waitingUntil)));
+  const texts = Array.from({ length: 15 }, (_, index) => String(index + 1));
+
+  const sent = await Promise.all(texts.map((text) => timeline.send(text)));
+
+  assert.deepEqual([sent.map((each) => each?.sequence).map(String), waited], [texts, true]);
+});
+
 test("edits, mutes and group changes are signalled", async (t) => {
   const [ann, ben] = [await user("ann"), await user("ben")];
   const name = await group({ ...KEPT, title: "Plans" }, ann, ben);

@@ -26,7 +26,7 @@ export class Reads {
 
   /** Catches up after a short delay, which grows while reads fail. */
   catchUpSoon() {
-    const delay = this.#failures === 0 ? GATHER_MS : backoff(this.#failures - 1, RETRY_MIN_MS, RETRY_MAX_MS);
+    const delay = this.#failures === 0 ? GATHER_MS : (this.error?.retryAfterMs ?? backoff(this.#failures - 1, RETRY_MIN_MS, RETRY_MAX_MS));
     if (!this.#closed) this.#timer ??= setTimeout(() => this.catchUp(), delay);
   }
 

@@ -1,36 +1,42 @@
 import { decodeText } from "../charset.js";
-import { PeerLinkError } from "../errors.js";
+import { outcomeUnknown, PeerLinkError } from "../errors.js";
 import { fromBase64 } from "../messages.js";
+import { REPEATABLE_MS } from "./pending.js";
+import { closed } from "./repeated-calls.js";
 
 /** @import { Reaction } from "../results.js" */
 /** @import { TimelineMessage } from "./window.js" */
 
 /**
- * @typedef {{id: string} & ({type: "edit", body: string, isText: boolean, at: number} | {type: "react" | "unreact", key: string}
- *     | {type: "retract"})} Change `body` is in Base64
+ * @typedef {{id: string, expiresAt?: number} & ({type: "edit", body: string, isText: boolean, at: number, version?: number}
+ *     | {type: "react" | "unreact", key: string} | {type: "retract"})} Change `body` is in Base64
  */
 
 /** @typedef {Change & {error?: {code: string, message: string}}} SavedChange */
-/** @typedef {{change: Change, applied: boolean, error?: PeerLinkError}} Entry */
+/** @typedef {{change: Change, applied: boolean, error?: PeerLinkError, waitingUntil?: Date, ended?: Promise<unknown>}} Entry */
 
 const CHANGES_MAX = 1_000;
 const BODY_CHARACTERS_MAX = 32 << 20;
 
-/** The edits, reactions and retractions of a timeline, until the history shows them or the user discards them. */
+/**
+ * The edits, reactions and retractions of a timeline, until the history shows them or the user discards them.
+ * A change waits only for the earlier ones that it replaces: the edits of its message, or the reactions with its key.
+ */
 export class PendingChanges {
   /** @type {Set<Entry>} */
   #entries = new Set();
   #host;
 
   /**
-   * @param {{apply: (change: Change) => Promise<unknown>, applied: () => void, changed: () => void}} host `apply` keeps the order of its calls
+   * @param {{writer: import("./writer.js").Writer, storedVersion: (id: string) => number, applied: () => void, changed: () => void}} host
    * @param {SavedChange[]} saved
    */
   constructor(host, saved) {
     this.#host = host;
     for (const { error, ...change } of saved) {
-      if (!error) void this.#apply(change);
-      else this.#entries.add({ change, applied: false, error: new PeerLinkError(error.code, error.message, { hint: "correct the change, or discard it" }) });
+      if (error) this.#entries.add({ change, applied: false, error: new PeerLinkError(error.code, error.message, { hint: "correct the change, or discard it" }) });
+      // The changes that version 0.5.0 saved have no expiry.
+      else void this.#apply({ expiresAt: Date.now() + REPEATABLE_MS, ...change });
     }
   }
 
@@ -46,9 +52,9 @@ export class PendingChanges {
    */
   over(messages) {
     const byId = new Map(messages.map((message) => [message.id, message]));
-    for (const { change, applied, error } of this.#entries) {
+    for (const { change, applied, error, waitingUntil } of this.#entries) {
       const message = byId.get(change.id);
-      if (message) byId.set(change.id, error ? { ...message, error } : { ...changed(message, change), changing: message.changing || !applied });
+      if (message) byId.set(change.id, error ? { ...message, error } : { ...changed(message, change), changing: message.changing || !applied, ...(waitingUntil && { waitingUntil }) });
     }
     return [...byId.values()];
   }
@@ -63,12 +69,12 @@ export class PendingChanges {
     if (this.#entries.size >= CHANGES_MAX || characters > BODY_CHARACTERS_MAX) {
       throw new PeerLinkError("OUTBOX_FULL", "the timeline has too many pending changes", { hint: "discard the failed ones", retryable: true });
     }
-    return this.#apply(change);
+    return this.#apply(this.#stamped(change));
   }
 
   /** @param {string} id of a message */
   async retry(id) {
-    await Promise.all(this.#takeRefused(id).map((change) => this.#apply(change)));
+    await Promise.all(this.#takeRefused(id).map((change) => this.#apply(this.#stamped(change))));
   }
 
   /** @param {string} id of a message */
@@ -94,24 +100,59 @@ export class PendingChanges {
     return refused.map(({ change }) => change);
   }
 
+  /**
+   * An edit's version is its time, so that it cannot undo a later edit of another device. It also exceeds every version that this
+   * device has seen, whatever its clock says.
+   * @param {Change} change
+   * @returns {Change}
+   */
+  #stamped(change) {
+    const expiresAt = Date.now() + REPEATABLE_MS;
+    if (change.type !== "edit") return { ...change, expiresAt };
+    const earlier = [...this.#entries].map((entry) => (entry.change.type === "edit" && entry.change.id === change.id && entry.change.version) || 0);
+    const version = Math.max(Date.now(), Math.max(this.#host.storedVersion(change.id), ...earlier) + 1);
+    return { ...change, expiresAt, version: Math.min(version, Number.MAX_SAFE_INTEGER) };
+  }
+
   /** @param {Change} change */
   async #apply(change) {
+    const before = [...this.#entries].filter((other) => targetOf(other.change) === targetOf(change) && !other.applied && !other.error).at(-1);
     /** @type {Entry} */
     const entry = { change, applied: false };
     this.#entries.add(entry);
     this.#host.changed();
+    entry.ended = this.#write(entry, before);
+    await entry.ended;
+    this.#host.changed();
+    return entry.applied;
+  }
+
+  /**
+   * @param {Entry} entry
+   * @param {Entry | undefined} before
+   */
+  async #write(entry, before) {
+    const { change } = entry;
+    const until = change.expiresAt ?? Infinity;
+    const waits = (/** @type {Date | undefined} */ waitingUntil) => {
+      entry.waitingUntil = waitingUntil;
+      this.#host.changed();
+    };
     try {
-      await this.#host.apply(change);
+      if (before) await before.ended;
+      if (!this.#entries.has(entry)) return;
+      if (before && this.#entries.has(before) && !before.applied && !before.error) throw closed();
+      if (Date.now() > until) throw outcomeUnknown("it is too old to repeat");
+      await this.#host.writer.change(change, { until, waits });
       entry.applied = true;
-      // A retry of an earlier edit would undo this one.
-      for (const other of this.#entries) if (other.error && supersedes(change, other.change)) this.#entries.delete(other);
+      // A retry of an earlier edit would undo this one, and a retraction leaves nothing to change.
+      const isMoot = (/** @type {Entry} */ other) => (change.type === "retract" ? other.change.id === change.id : other.error && targetOf(other.change) === targetOf(change));
+      for (const other of this.#entries) if (!other.applied && isMoot(other)) this.#entries.delete(other);
       this.#host.applied();
     } catch (error) {
       // After CLOSED, the timeline that loads the saved state applies it.
       if (Object(error).code !== "CLOSED") entry.error = /** @type {PeerLinkError} */ (error);
     }
-    this.#host.changed();
-    return entry.applied;
   }
 }
 
@@ -121,12 +162,11 @@ function sizeOf(change) {
 }
 
 /**
- * @param {Change} later
- * @param {Change} earlier
+ * Of two changes with the same target, the later one replaces the earlier.
+ * @param {Change} change
  */
-function supersedes(later, earlier) {
-  const target = (/** @type {Change} */ change) => ("key" in change ? `reaction ${plain(change.key)}` : change.type);
-  return later.id === earlier.id && (later.type === "retract" || target(later) === target(earlier));
+function targetOf(change) {
+  return `${change.id} ${"key" in change ? `reaction ${plain(change.key)}` : change.type}`;
 }
 
 /**

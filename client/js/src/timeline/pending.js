@@ -7,8 +7,10 @@ import { fromBase64, sendRequest } from "../messages.js";
 
 /**
  * A message that is not SENT yet. With `error`, it waits for `retry` or `discard`, unless the timeline `repeats` it after the outage.
+ * It has `waitingUntil` while it waits for a rate limit.
  * @typedef {{key: string, pending: true, sender: string, sentAt: Date, body: Uint8Array, text: string, contentType: string,
- *     headers: Record<string, string>, inReplyTo: string | undefined, error: PeerLinkError | undefined, repeats: boolean}} PendingMessage
+ *     headers: Record<string, string>, inReplyTo: string | undefined, error: PeerLinkError | undefined, repeats: boolean,
+ *     waitingUntil?: Date}} PendingMessage
  */
 
 /**
@@ -21,21 +23,31 @@ import { fromBase64, sendRequest } from "../messages.js";
  */
 
 /** @typedef {Draft & {error?: {code: string, message: string}}} SavedSend */
-/** @typedef {{draft: Draft, message: PendingMessage}} Entry */
+
+/**
+ * @typedef {object} Entry
+ * @property {Draft} draft
+ * @property {PendingMessage} message
+ * @property {boolean} attempted whether the routers may have the message
+ * @property {(sent: Sent | undefined) => void} [settle] present while the entry is in line
+ */
 
 const SENDS_MAX = 1_000;
 const BODY_BYTES_MAX = 32 << 20;
 /** Routers remember an idempotency key for 24 hours. */
-const REPEATABLE_MS = 23 * 3_600_000;
+export const REPEATABLE_MS = 23 * 3_600_000;
 const INTERRUPTIONS = ["OUTCOME_UNKNOWN", "UNAVAILABLE", "CLOSED"];
 
-/** The sends of a timeline, until the routers accept them or the user discards them. */
+/** The sends of a timeline, until the routers accept them or the user discards them. They go one at a time, so none overtakes a refused one. */
 export class PendingSends {
   /** @type {Map<string, Entry>} */
   #entries = new Map();
   /** @type {Map<string, string>} the keys of the latest accepted sends, by message id */
   #keys = new Map();
   #host;
+  #sending = false;
+  /** @type {Date | undefined} */
+  #waitingUntil;
 
   /**
    * @param {{self: string, to: string, writer: import("./writer.js").Writer, changed: () => void,
@@ -45,7 +57,8 @@ export class PendingSends {
   constructor(host, saved) {
     this.#host = host;
     for (const { error, ...draft } of saved) {
-      this.#put(draft, error ? new PeerLinkError(error.code, error.message, { hint: "correct the message, or discard it" }) : outcomeUnknown("the timeline was saved before its outcome"));
+      const cause = error ? new PeerLinkError(error.code, error.message, { hint: "correct the message, or discard it" }) : outcomeUnknown("the timeline was saved before its outcome");
+      this.#put(draft, cause).attempted = INTERRUPTIONS.includes(cause.code);
     }
   }
 
@@ -54,26 +67,37 @@ export class PendingSends {
     return [...this.#entries.values()].map(({ draft, message: { error } }) => ({ ...draft, error: error && { code: error.code, message: error.message } }));
   }
 
+  /** The unfinished sends that the routers may have stored, and whose ids are not known, oldest first. */
+  get uncertain() {
+    const identified = new Set(this.#keys.values());
+    const open = [...this.#entries.values()].filter(({ attempted, settle, message }) => attempted && (settle || message.repeats));
+    return open.map(({ draft }) => draft).filter(({ key }) => !identified.has(key));
+  }
+
+  /** @param {string} id of a message */
+  isIdentified(id) {
+    return this.#keys.has(id);
+  }
+
   /**
-   * Appends the pending sends to the messages, and gives an accepted message the key that it had while it was pending. The history can
-   * show a message before its outcome tells its id. Such a message takes the place of its send, so that it does not appear twice.
+   * Records the id of a send.
+   * @param {string} key
+   * @param {string} id
+   */
+  identify(key, id) {
+    this.#keys.set(id, key);
+    if (this.#keys.size > SENDS_MAX) this.#keys.delete(this.#keys.keys().next().value ?? "");
+  }
+
+  /**
+   * Appends the pending sends to the messages. A message whose send is known takes its key and its place, even before the outcome arrives.
    * @param {TimelineMessage[]} messages
    */
   after(messages) {
     const shown = messages.map((message) => (this.#keys.has(message.id) ? { ...message, key: this.#keys.get(message.id) ?? "" } : message));
-    const pending = [];
-    let matched = 0;
-    for (const { draft, message } of this.#entries.values()) {
-      const after = Math.max(matched, draft.after);
-      const twin = shown.findIndex(({ sequence, sender, text }) => sequence > after && sender === message.sender && text === message.text);
-      if (twin < 0 || (message.error && !message.repeats)) {
-        pending.push(message);
-      } else {
-        matched = shown[twin].sequence;
-        shown[twin] = { ...shown[twin], key: draft.key };
-      }
-    }
-    return [...shown, ...pending];
+    const stored = new Set(shown.map(({ key }) => key));
+    const pending = [...this.#entries.values()].filter(({ draft }) => !stored.has(draft.key));
+    return [...shown, ...pending.map(({ message, settle }) => (settle && this.#waitingUntil ? { ...message, waitingUntil: this.#waitingUntil } : message))];
   }
 
   /**
@@ -92,7 +116,7 @@ export class PendingSends {
     const idempotencyKey = options.idempotencyKey ?? (keyed ? key : undefined);
     // The interrupted sends go first, so that this one cannot overtake them.
     this.resume();
-    return this.#send({ key, body: request.send.bodies[0], options: { ...options, contentType, idempotencyKey }, at: Date.now(), after });
+    return this.#enqueue({ key, body: request.send.bodies[0], options: { ...options, contentType, idempotencyKey }, at: Date.now(), after });
   }
 
   /** @param {string} key */
@@ -100,7 +124,7 @@ export class PendingSends {
     const entry = this.#entries.get(key);
     if (!entry?.message.error) return undefined;
     const repeated = this.resume().get(key);
-    return repeated ?? this.#send(entry.draft);
+    return repeated ?? this.#enqueue(entry.draft);
   }
 
   /** Repeats the interrupted sends that cannot be doubled, oldest first. Returns their results by key. */
@@ -108,7 +132,7 @@ export class PendingSends {
     /** @type {Map<string, Promise<Sent | undefined>>} */
     const results = new Map();
     for (const { draft, message } of this.#entries.values()) {
-      if (isRepeatable(draft, message.error)) results.set(draft.key, this.#send(draft));
+      if (isRepeatable(draft, message.error)) results.set(draft.key, this.#enqueue(draft));
       else if (message.repeats) this.#put(draft, message.error);
     }
     return results;
@@ -124,26 +148,54 @@ export class PendingSends {
    * @param {Draft} draft
    * @returns {Promise<Sent | undefined>}
    */
-  async #send(draft) {
-    const { self: sender, to, writer, accepted, changed } = this.#host;
-    const message = this.#put(draft);
-    changed();
-    try {
-      const sent = await writer.send(message, draft.options, draft.at + REPEATABLE_MS);
-      this.#entries.delete(draft.key);
-      this.#keys.set(sent.id, draft.key);
-      if (this.#keys.size > SENDS_MAX) this.#keys.delete(this.#keys.keys().next().value ?? "");
-      for (const other of this.#entries.values()) other.draft.after = Math.max(other.draft.after, sent.sequence);
-      const content = { content_type: message.contentType, headers: message.headers, in_reply_to: message.inReplyTo, body_base64: draft.body };
-      const group = sent.conversation.includes("~") ? undefined : to;
-      accepted({ id: sent.id, sender, group, sent_at: sent.sentAt.toJSON(), expires_at: "", ...content });
-      return sent;
-    } catch (error) {
-      this.#put(draft, /** @type {PeerLinkError} */ (error));
-      return undefined;
-    } finally {
-      changed();
+  #enqueue(draft) {
+    const entry = this.#put(draft);
+    this.#host.changed();
+    return new Promise((resolve) => {
+      entry.settle = resolve;
+      void this.#sendAll();
+    });
+  }
+
+  async #sendAll() {
+    if (this.#sending) return;
+    this.#sending = true;
+    const inLine = () => [...this.#entries.values()].filter(({ settle }) => settle);
+    for (let [entry] = inLine(); entry; [entry] = inLine()) {
+      try {
+        await this.#send(entry);
+      } catch (cause) {
+        const error = /** @type {PeerLinkError} */ (cause);
+        // The later sends must wait for the repeat of an interrupted one.
+        const failed = isRepeatable(entry.draft, error) ? inLine() : [entry];
+        for (const { draft, settle } of failed) {
+          this.#put(draft, error);
+          settle?.(undefined);
+        }
+        if (!INTERRUPTIONS.includes(error.code)) entry.attempted = false;
+      }
+      this.#host.changed();
     }
+    this.#sending = false;
+  }
+
+  /** @param {Entry} entry */
+  async #send(entry) {
+    const { self: sender, to, writer, accepted, changed } = this.#host;
+    const { draft, message } = entry;
+    const waits = (/** @type {Date | undefined} */ until) => {
+      this.#waitingUntil = until;
+      changed();
+    };
+    entry.attempted = true;
+    const sent = await writer.send(message, draft.options, { until: draft.at + REPEATABLE_MS, waits });
+    this.#entries.delete(draft.key);
+    this.identify(draft.key, sent.id);
+    for (const other of this.#entries.values()) other.draft.after = Math.max(other.draft.after, sent.sequence);
+    const content = { content_type: message.contentType, headers: message.headers, in_reply_to: message.inReplyTo, body_base64: draft.body };
+    const group = sent.conversation.includes("~") ? undefined : to;
+    accepted({ id: sent.id, sender, group, sent_at: sent.sentAt.toJSON(), expires_at: "", ...content });
+    entry.settle?.(sent);
   }
 
   /**
@@ -158,8 +210,10 @@ export class PendingSends {
     const content = { body, text: decodeText(body, contentType), contentType, headers, inReplyTo };
     /** @type {PendingMessage} */
     const message = { key, pending: true, sender: this.#host.self, sentAt: new Date(at), ...content, error, repeats: isRepeatable(draft, error) };
-    this.#entries.set(key, { draft, message });
-    return message;
+    /** @type {Entry} */
+    const entry = Object.assign(this.#entries.get(key) ?? { draft, attempted: false }, { message, settle: undefined });
+    this.#entries.set(key, entry);
+    return entry;
   }
 }
 

@@ -1,13 +1,14 @@
 // Calls the functions with which a timeline posts its texts to the application, and interprets their results.
 import { fromRouter, outcomeUnknown, PeerLinkError, reasonOf } from "../errors.js";
 import { parseId } from "../messages.js";
+import { retryAfterMs } from "../time.js";
 
 /**
  * @typedef {{to: string, text: string, body: Uint8Array, contentType: string, headers: Record<string, string>,
  *     inReplyTo: string | undefined, idempotencyKey: string, signal: AbortSignal}} RelayedSend
  */
 
-/** @typedef {{id: string, text: string, body: Uint8Array, signal: AbortSignal}} RelayedEdit */
+/** @typedef {{id: string, text: string, body: Uint8Array, version?: number, signal: AbortSignal}} RelayedEdit */
 /** @typedef {(message: RelayedSend) => Promise<Response | {id: string}>} SendFunction a response must have the message's `id` in its JSON */
 /** @typedef {(edit: RelayedEdit) => Promise<unknown>} EditFunction */
 
@@ -58,7 +59,9 @@ async function call(timeoutMs, post) {
     if (cause instanceof PeerLinkError) throw cause;
     // These are the errors of fetch.
     const isNetwork = cause instanceof Error && ["TypeError", "AbortError", "TimeoutError"].includes(cause.name);
-    if (isNetwork || Object(cause).retryable === true) throw outcomeUnknown("the post to the application failed", cause);
+    if (isNetwork || Object(cause).retryable === true) {
+      throw Object.assign(outcomeUnknown("the post to the application failed", cause), { retryAfterMs: Number(Object(cause).retryAfterMs) || undefined });
+    }
     throw new PeerLinkError("FAILED", reasonOf(cause), { hint: HINT, cause });
   } finally {
     clearTimeout(timer);
@@ -75,8 +78,10 @@ async function accepted(result) {
   const { status, headers } = result;
   const text = await result.text();
   const problem = headers.get("Content-Type")?.includes("problem+json") ? JSON.parse(text) : undefined;
-  if (problem?.code) throw fromRouter(problem);
-  if (status >= 500 || status === 408 || status === 429) throw outcomeUnknown(`the application responded with status ${status}`);
+  if (problem?.code) throw fromRouter({ retry_after_ms: retryAfterMs(headers), ...problem });
+  if (status >= 500 || status === 408 || status === 429) {
+    throw Object.assign(outcomeUnknown(`the application responded with status ${status}`), { retryAfterMs: retryAfterMs(headers) });
+  }
   throw new PeerLinkError("FAILED", reasonOf(problem?.detail ?? (text || `HTTP status ${status}`)), { hint: HINT });
 }
 

@@ -5,8 +5,11 @@ import { parseId, toBase64 } from "../messages.js";
 import { checkedSegment, positive } from "../options.js";
 import { reportUnknown } from "../unknown-options.js";
 import { PendingChanges } from "./changes.js";
+import { OwnMessages } from "./own-messages.js";
 import { PendingSends } from "./pending.js";
 import { HistoryReader } from "./reader.js";
+import { parseSaved, serialize } from "./saved.js";
+import { SilentStreams } from "./silent-streams.js";
 import { Typing } from "./typing.js";
 import { MessageWindow } from "./window.js";
 import { Writer } from "./writer.js";
@@ -20,6 +23,7 @@ import { Writer } from "./writer.js";
  * @property {string | null} [saved] a result of `save`; one of another peer, conversation or format is ignored
  * @property {number} [maxMessages] how many messages the list holds, up to 1,000
  * @property {number} [refreshMs] the longest time between two reads, which find what no signal reports, such as trimming
+ * @property {number} [streamSilenceMs] how long an open stream may go without an edit until it counts as interrupted
  * @property {boolean} [typing] asks the routers for the signals that fill `typists`
  * @property {import("./relay.js").SendFunction} [send] posts each message to the application instead of the routers
  * @property {import("./relay.js").EditFunction} [edit] posts each edit to the application instead of the routers
@@ -31,14 +35,12 @@ import { Writer } from "./writer.js";
  * @property {import("../http.js").HttpApi} http
  * @property {import("../live/feed.js").Feed} feed
  * @property {import("../read-marks.js").ReadMarks} readMarks
- * @property {(to: string, content: Uint8Array, options: SendOptions, series?: object) => Promise<Sent>} send
+ * @property {(to: string, content: Uint8Array, options: SendOptions) => Promise<Sent>} send
  * @property {number} timeoutMs
  * @property {(error: PeerLinkError) => void} stalled
+ * @property {(error: PeerLinkError) => void} report
  * @property {import("../live/observed.js").Notify} notify
  */
-
-/** Releases may add fields without changing it. */
-const SAVED_FORMAT = 1;
 
 /** One conversation as an observable list. Get it from `client.timeline(name)`. */
 export class Timeline {
@@ -51,6 +53,8 @@ export class Timeline {
   #writer;
   #sends;
   #changes;
+  #own;
+  #streams;
   #typing;
   /** @type {Observed<TimelineItem>} */
   #observed;
@@ -58,6 +62,8 @@ export class Timeline {
   /** The states may be outdated from this sequence on. */
   #statesFrom = 0;
   #refreshTimer;
+  /** How many pending sends and changes the last saved state lacks. */
+  #omitted = 0;
   #closed = false;
 
   /**
@@ -65,17 +71,18 @@ export class Timeline {
    * @param {string} name
    * @param {TimelineOptions} options
    */
-  constructor(host, name, { saved, maxMessages = 200, refreshMs = 60_000, typing, send, edit, ...unknown }) {
+  constructor(host, name, { saved, maxMessages = 200, refreshMs = 60_000, streamSilenceMs = 30_000, typing, send, edit, ...unknown }) {
     reportUnknown("timeline", unknown);
     /** @readonly */
     this.name = name.toLowerCase();
     this.#host = host;
     this.#conversations = [this.name, [host.self, this.name].sort().join("~")];
     positive("refreshMs", refreshMs);
-    const state = parseSaved(saved, this.#label);
+    const state = parseSaved(saved, this.#owner);
     const changed = () => this.#observed.changed();
+    this.#streams = new SilentStreams(positive("streamSilenceMs", streamSilenceMs), changed);
     this.#observed = new Observed({
-      items: () => this.#sends.after(this.#changes.over(this.#window.entries.map(({ message }) => message))),
+      items: () => this.#items(),
       status: () => [this.loaded, this.hasOlder, this.hasNewer, this.trimmedUpTo, this.error?.code, this.typists],
       notify: host.notify,
     });
@@ -90,7 +97,10 @@ export class Timeline {
       readSoon();
     };
     this.#sends = new PendingSends({ self: host.self, to: this.name, writer, accepted, changed }, state?.pending ?? []);
-    this.#changes = new PendingChanges({ apply: (change) => writer.change(change), applied: readSoon, changed }, state?.changes ?? []);
+    const storedVersion = (/** @type {string} */ id) => this.#window.entries.find(({ json }) => json.id === id)?.json.version ?? 0;
+    this.#changes = new PendingChanges({ writer, storedVersion, applied: readSoon, changed }, state?.changes ?? []);
+    const messages = () => this.#window.entries.map(({ message }) => message);
+    this.#own = new OwnMessages({ self: host.self, name: this.name, http: host.http, sends: this.#sends, messages, changed });
     this.#typing = new Typing({ signal: (stopped) => host.http.typing(this.name, { stopped }), changed });
     this.#unfollow = this.#follow(Boolean(typing));
     this.#refreshTimer = setInterval(() => this.refresh(), refreshMs);
@@ -238,22 +248,37 @@ export class Timeline {
     return this.#reads.catchUp();
   }
 
-  /** Returns the state for the option `saved`. It contains the messages' bodies. */
-  save() {
-    const pending = { pending: this.#sends.save(), changes: this.#changes.save() };
-    return JSON.stringify({ label: this.#label, revision: this.#reader.revision, window: this.#window.save(), ...pending });
+  /**
+   * Returns the state for the option `saved`. It contains the messages' bodies.
+   * @param {{maxLength?: number}} [options] limits the string's length. The oldest messages are dropped first. If a pending send or change
+   *     does not fit, `onError` learns of it.
+   */
+  save({ maxLength = Infinity, ...unknown } = {}) {
+    reportUnknown("save", unknown);
+    const state = { revision: this.#reader.revision, window: this.#window.save(), pending: this.#sends.save(), changes: this.#changes.save() };
+    const { text, omitted } = serialize(state, this.#owner, maxLength === Infinity ? maxLength : positive("maxLength", maxLength));
+    if (omitted > this.#omitted) {
+      this.#host.report(new PeerLinkError("BODY_TOO_LARGE", `${omitted} pending sends or changes do not fit into the saved state`, { hint: "raise maxLength; a reload would lose them" }));
+    }
+    this.#omitted = omitted;
+    return text;
   }
 
   /** Stops the updates. Pending sends and changes continue, but are not retried. */
   close() {
     this.#closed = true;
     this.#unfollow();
-    for (const part of [this.#observed, this.#reads, this.#writer, this.#typing]) part.close();
+    for (const part of [this.#observed, this.#reads, this.#writer, this.#typing, this.#streams]) part.close();
     clearInterval(this.#refreshTimer);
   }
 
-  get #label() {
-    return `${SAVED_FORMAT} ${this.#host.self} ${this.name}`;
+  get #owner() {
+    return `${this.#host.self} ${this.name}`;
+  }
+
+  #items() {
+    this.#streams.observe(this.#window.entries);
+    return this.#sends.after(this.#changes.over(this.#own.certain().map((message) => this.#streams.marked(message))));
   }
 
   /** @param {boolean} typing */
@@ -322,6 +347,7 @@ export class Timeline {
 
   #afterRead() {
     if (this.error) this.#statesFrom = 0;
+    else void this.#own.check();
     this.#observed.changed();
   }
 
@@ -340,20 +366,5 @@ export class Timeline {
       // Live messages were ignored while the page was under way.
       if (direction !== "older" && !this.hasNewer) this.#reads.catchUpSoon();
     });
-  }
-}
-
-/**
- * @param {string | null | undefined} saved
- * @param {string} label
- * @returns {{revision?: string | null, window: import("./window.js").SavedWindow, pending: import("./pending.js").SavedSend[],
- *     changes?: import("./changes.js").SavedChange[]} | undefined}
- */
-function parseSaved(saved, label) {
-  try {
-    const state = JSON.parse(saved ?? "null");
-    return state?.label === label ? state : undefined;
-  } catch {
-    return undefined;
   }
 }

@@ -1,13 +1,15 @@
 import { fromJson, parseId } from "../messages.js";
+import { streamState } from "../stream.js";
 
 /** @import { HistoryPage, Reaction, StateCounts, StoredMessage } from "../results.js" */
 
 /**
  * A message that the routers have accepted. The object is replaced when the message changes. It is `changing` while it shows
- * a change that the routers have yet to apply, and has an `error` if they refused one.
+ * a change that the routers have yet to apply, and has an `error` if they refused one. A streamed message has `stream`, and no `editedAt`.
  * @typedef {Omit<import("../messages.js").Content, "expiresAt"> & {key: string, pending: false, retracted: boolean, withheld: boolean,
  *     imported: boolean, reactions: Reaction[], states: StateCounts | undefined, changing: boolean,
- *     error: import("../errors.js").PeerLinkError | undefined}} TimelineMessage
+ *     error: import("../errors.js").PeerLinkError | undefined, waitingUntil?: Date,
+ *     stream?: import("../stream.js").StreamState | "interrupted"}} TimelineMessage
  */
 
 /** @typedef {{sequence: number, json: StoredMessage, message: TimelineMessage}} Entry */
@@ -137,7 +139,9 @@ function entryOf(json, known) {
   if (known && JSON.stringify(known.json) === JSON.stringify(json)) return known;
   const { id: key, retracted = false, withheld = false, imported = false, reactions = [], states } = json;
   const content = fromJson(json);
+  const stream = streamState(content.contentType ?? "");
+  if (stream) delete content.editedAt;
   /** @type {TimelineMessage} */
-  const message = { ...content, key, pending: false, retracted, withheld, imported, reactions, states, changing: false, error: undefined };
+  const message = { ...content, key, pending: false, retracted, withheld, imported, reactions, states, changing: false, error: undefined, ...(stream && { stream }) };
   return { sequence: content.sequence, json, message };
 }

@@ -1,9 +1,12 @@
 import { decodeText } from "../charset.js";
 import { fromBase64 } from "../messages.js";
-import { OrderedCalls } from "./ordered-calls.js";
+import { editWithVersion } from "../stream.js";
 import { relayEdit, relaySend } from "./relay.js";
+import { RepeatedCalls } from "./repeated-calls.js";
 
-/** Passes a timeline's sends and changes to the routers or to the application, in order. */
+/** @import { Repetition } from "./repeated-calls.js" */
+
+/** Passes a timeline's sends and changes to the routers or to the application, and repeats them. Its callers keep the order. */
 export class Writer {
   #host;
   #to;
@@ -22,7 +25,7 @@ export class Writer {
     this.#host = host;
     this.#to = to;
     this.#relay = relay;
-    this.#calls = new OrderedCalls(host.stalled);
+    this.#calls = new RepeatedCalls(host.stalled);
   }
 
   get relaysSends() {
@@ -32,18 +35,22 @@ export class Writer {
   /**
    * @param {import("./pending.js").PendingMessage} message
    * @param {import("../messages.js").SendOptions} options
-   * @param {number} repeatUntil
+   * @param {Repetition} repetition
    */
-  send({ key, body, text, contentType, headers, inReplyTo }, options, repeatUntil) {
+  send({ key, body, text, contentType, headers, inReplyTo }, options, repetition) {
     const { send } = this.#relay;
-    if (!send) return this.#host.send(this.#to, body, options, options.idempotencyKey ? this : undefined);
+    // The session itself resends a request during an outage.
+    if (!send) return this.#calls.run(() => this.#host.send(this.#to, body, options), { ...repetition, onlyAtLimits: true });
     const message = { to: this.#to, text, body, contentType, headers, inReplyTo, idempotencyKey: options.idempotencyKey ?? key };
-    return this.#calls.run(() => relaySend(send, message, this.#host.timeoutMs), repeatUntil);
+    return this.#calls.run(() => relaySend(send, message, this.#host.timeoutMs), repetition);
   }
 
-  /** @param {import("./changes.js").Change} change */
-  change(change) {
-    return this.#calls.run(() => this.#request(change));
+  /**
+   * @param {import("./changes.js").Change} change
+   * @param {Repetition} repetition
+   */
+  change(change, repetition) {
+    return this.#calls.run(() => this.#request(change), repetition);
   }
 
   wake() {
@@ -65,6 +72,7 @@ export class Writer {
     if (change.type !== "edit") return http[change.type](id, change.key);
     const body = fromBase64(change.body);
     const text = decodeText(body, "");
-    return this.#relay.edit ? relayEdit(this.#relay.edit, { id, text, body }, timeoutMs) : http.edit(id, change.isText ? text : body);
+    const { version } = change;
+    return this.#relay.edit ? relayEdit(this.#relay.edit, { id, text, body, version }, timeoutMs) : editWithVersion(http, id, change.isText ? text : body, { version });
   }
 }

@@ -24,6 +24,8 @@ const WORDS = {
   LEFT: "Left:",
 };
 
+const STREAMS = { open: "writing…", aborted: "stopped", interrupted: "interrupted" };
+
 /**
  * @param {{session: import("./session.js").ChatSession, timeline: Timeline, message: TimelineMessage, first: boolean, kind: string,
  *     quoted?: TimelineMessage, names?: Names, readOnly: boolean, onAction: (action: import("./message-dialog.js").Action) => void}} props
@@ -31,8 +33,9 @@ const WORDS = {
  */
 export function Bubble({ session: { http, name: self }, timeline, message, first, kind, quoted, names, readOnly, onAction }) {
   return useMemo(() => {
-    const { id, sender, sentAt, editedAt, inReplyTo, retracted, reactions, states, changing, error } = message;
+    const { id, sender, sentAt, editedAt, inReplyTo, retracted, reactions, states, changing, error, stream, waitingUntil } = message;
     const { text, note, code, headers } = fromContent(message);
+    const isStarting = stream === "open" && !text;
     const own = sender === self;
     const explained = states && (kind !== "peer" || retracted || states.FAILED || states.EXPIRED || states.CANCELLED);
     const action = (/** @type {string} */ icon, /** @type {string} */ verb) =>
@@ -51,12 +54,13 @@ export function Bubble({ session: { http, name: self }, timeline, message, first
             </b>
             ${inReplyTo && html`<blockquote>${quoted ? quotation(quoted, names) : `Reply to ${inReplyTo}`}</blockquote>`}
             ${text && html`<p class=${code ? "text mono" : "text"} dir="auto">${text}</p>`}
-            ${note && html`<p class="text omitted">${note}</p>`}
+            ${note && !isStarting && html`<p class="text omitted">${note}</p>`}
             ${headers.length > 0 && html`<dl class="headers">${headers.map(([name, value]) => html`<dt>${name}</dt><dd>${value}</dd>`)}</dl>`}
           </div>
           <span class="meta">
+            ${stream && stream !== "done" && html`<span class=${`stream ${stream}`}>${STREAMS[stream]}</span>`}
             ${editedAt && html`<span title=${dateTime(editedAt)}>edited</span>`}
-            <time title=${dateTime(sentAt)}>${clock(sentAt)}</time>${changing ? mark("sending", "clock", "Sending the change") : own && ticks(states)}
+            <time title=${dateTime(sentAt)}>${clock(sentAt)}</time>${changing ? sending("Sending the change", waitingUntil) : own && ticks(states)}
           </span>
         </div>
         <div class="actions">
@@ -85,13 +89,13 @@ export function quotation(message, names) {
 
 /** @param {{unsent: PendingMessage, timeline: Timeline}} props */
 export function UnsentBubble({ unsent, timeline }) {
-  const { text, error } = unsent;
+  const { text, error, waitingUntil } = unsent;
   const uncertain = error?.code === "OUTCOME_UNKNOWN";
   return html`
     <li class="message own">
       <div class="bubble">
         <p class="text" dir="auto">${text}</p>
-        <span class="meta">${error ? mark("failed", "alert", uncertain ? "Outcome unknown" : "Not sent") : mark("sending", "clock", "Sending")}</span>
+        <span class="meta">${error ? mark("failed", "alert", uncertain ? "Outcome unknown" : "Not sent") : sending("Sending", waitingUntil)}</span>
       </div>
       ${error && failure(timeline, unsent, "Send again")}
     </li>
@@ -122,6 +126,14 @@ function ticks({ SENT, DELIVERED, READ, FAILED, EXPIRED, CANCELLED } = {}) {
   if (CANCELLED) return mark("cancelled", "cancel", "Cancelled");
   if (SENT || !(DELIVERED || READ)) return mark("sent", "check", "Sent");
   return DELIVERED ? mark("delivered", "checks", "Delivered") : mark("read", "checks", "Read");
+}
+
+/**
+ * @param {string} label
+ * @param {Date | undefined} waitingUntil
+ */
+function sending(label, waitingUntil) {
+  return html`${waitingUntil && html`<span title=${`A rate limit applies until ${dateTime(waitingUntil)}`}>waiting</span>`}${mark("sending", "clock", label)}`;
 }
 
 /**

@@ -6,6 +6,7 @@ import io.peerlink.cli.local.LocalRouter;
 import io.peerlink.integration.support.NodeTests;
 import io.peerlink.integration.support.RouterProcesses;
 import io.peerlink.integration.support.TestCluster;
+import io.peerlink.integration.support.TestIssuer;
 import io.peerlink.integration.support.Tools;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -21,9 +22,12 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("long")
 @RouterProcesses(1)
 final class TimelineIT {
+    private static final TestIssuer SHOP = new TestIssuer("shop");
+
     @RegisterExtension
     static final TestCluster CLUSTER = TestCluster.ofThree()
             .withWeb()
+            .with(SHOP.config("sends-per-minute = 600"))
             .with("retention { history = 2s, max = 1h }")
             .with("webhooks.allow = [\"https://hooks.invalid\"]");
 
@@ -55,6 +59,15 @@ final class TimelineIT {
                 .sorted(Comparator.comparing(router -> !router.id().equals(leader.id())))
                 .map(router -> "http://" + router.webAddress())
                 .collect(Collectors.joining(" "));
-        NodeTests.run(file, directory, Map.of("ROUTER_URLS", urls, "LEADER_PID", String.valueOf(leader.pid())));
+        NodeTests.run(
+                file,
+                directory,
+                Map.of(
+                        "ROUTER_URLS",
+                        urls,
+                        "LIMITED_JWT",
+                        SHOP.valid("limited"),
+                        "LEADER_PID",
+                        String.valueOf(leader.pid())));
     }
 }
