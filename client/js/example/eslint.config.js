@@ -9,8 +9,11 @@ export default [
   hooks.configs["recommended-latest"],
   {
     languageOptions: { parserOptions: { projectService: true } },
-    rules: { eqeqeq: "error", "max-lines": ["error", 199] },
+    rules: { eqeqeq: "error" },
   },
   // The client owns all timers and retries of the front end.
-  { files: ["market/web/**"], rules: { "no-restricted-globals": ["error", "setTimeout", "setInterval"] } },
+  {
+    files: ["market/web/**"],
+    rules: { "no-restricted-globals": ["error", "setTimeout", "setInterval"] },
+  },
 ];

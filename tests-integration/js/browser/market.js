@@ -4,7 +4,11 @@ import { test } from "node:test";
 import { button, click, eventually, open, say } from "./support.js";
 
 // Chromium itself logs each failed request: the refused text, and those to the dead router or while the browser is offline.
-const expected = /status of 422.*\/api\/|ERR_CONNECTION_|ERR_INTERNET_DISCONNECTED|ERR_EMPTY_RESPONSE|^WebSocket connection to/;
+const expected = /status of 422.*\/api\/|ERR_CONNECTION_|ERR_INTERNET_DISCONNECTED|ERR_FAILED|ERR_EMPTY_RESPONSE|^WebSocket connection to/;
+
+const QUESTION = "@assistant how do returns work?";
+const ANSWER =
+  "You can return any item within 30 days. Pack it as it came, and ask the seller for a label in this chat. The refund follows once the parcel has arrived.";
 
 const message = (page, text) => page.locator(".message", { has: page.getByText(text, { exact: true }) });
 const texts = (page) => page.locator(".message p").allTextContents();
@@ -16,6 +20,35 @@ async function logIn(t, name, profile) {
   await page.getByRole("heading", { name: "Orders" }).waitFor();
   return page;
 }
+
+test("a lost response buys once, a failed load can be retried, and a logout clears the saved chats", async (t) => {
+  const alice = await logIn(t, "Alice, the buyer");
+  await alice.route("**/api/buy", (route) => route.fetch().then(() => route.abort()), { times: 1 });
+  await click(alice, "Buy: Oak desk");
+  await alice.getByRole("alert").waitFor();
+
+  const problem = { status: 503, contentType: "application/problem+json", headers: { "Access-Control-Allow-Origin": "*" } };
+  await alice.route("**/v1/conversations/*/messages*", (route) => route.fulfill({ ...problem, json: { code: "INTERNAL", detail: "it broke" } }));
+  await click(alice, "Buy: Oak desk");
+  await alice.getByText("The chat could not be loaded: it broke").waitFor();
+  await alice.getByRole("navigation").getByText("The parcel is on its way").waitFor();
+  await alice.unrouteAll();
+  // Another read may have repaired the chat already.
+  await alice.getByRole("button", { name: "Retry" }).evaluateAll((buttons) => buttons.forEach((each) => each.click()));
+  await eventually(() => alice.locator(".notice").count(), 4);
+  assert.equal(await alice.getByRole("navigation").getByRole("button", { name: /^Oak desk/ }).count(), 1);
+
+  assert.match(await alice.evaluate(() => JSON.stringify({ ...sessionStorage })), /Order placed|T3JkZXIg/);
+  await click(alice, "Log out");
+  await button(alice, "Alice, the buyer").waitFor();
+  assert.equal(await alice.evaluate(() => sessionStorage.length), 0);
+
+  const bob = await logIn(t, "Bob, the seller");
+  await bob.getByRole("navigation").getByRole("button", { name: /^Oak desk/ }).click();
+  await eventually(() => bob.locator(".badge").count(), 0);
+  await click(bob, "Log out");
+  await button(bob, "Bob, the seller").waitFor();
+});
 
 test("two users trade across a leader kill and an offline period", async (t) => {
   const alice = await logIn(t, "Alice, the buyer");
@@ -37,10 +70,23 @@ test("two users trade across a leader kill and an offline period", async (t) => 
   await say(alice, "Call 555 010 0199");
   await click(message(alice, "Does it have lihgts?"), "Discard");
 
+  // The leader dies in the middle of a streamed answer.
+  await say(alice, QUESTION);
+  const answer = alice.locator(".message", { hasText: "You can return" });
+  await answer.getByText("Writing…").waitFor();
   process.kill(Number(process.env.LEADER_PID), "SIGKILL");
+  await alice.screenshot({ path: "market-streaming.png" });
+  assert.notEqual(await answer.locator("p").textContent(), ANSWER);
+  await eventually(() => answer.locator("p").allTextContents(), [ANSWER]);
+  await eventually(() => answer.getByText(/Writing|Interrupted|Edited/).count(), 0);
+  await alice.screenshot({ path: "market-answered.png" });
+  await say(alice, "Thanks");
+  await click(message(alice, "Thanks"), "Edit");
+  await say(alice, "Thank you");
+  await order(bob).getByText("Thank you").waitFor();
+
   await click(message(alice, "Does it have lihgts?"), "Edit");
   await say(alice, "Does it have lights?");
-  await order(bob).getByText("Does it have lights?").waitFor();
 
   await order(bob).click();
   await message(alice, "Does it have lights?").getByText(/Edited · Read$/).waitFor();
@@ -58,7 +104,7 @@ test("two users trade across a leader kill and an offline period", async (t) => 
   await message(alice, "Three").getByText("Sending…").waitFor();
   assert.equal(await message(bob, "One").count(), 0);
   await alice.context().setOffline(false);
-  for (const page of [alice, bob]) await eventually(() => texts(page), ["Does it have lights?", "Yes, front and rear", ...offline]);
+  for (const page of [alice, bob]) await eventually(() => texts(page), ["Does it have lights?", QUESTION, ANSWER, "Thank you", "Yes, front and rear", ...offline]);
   await button(message(bob, "Yes, front and rear"), "👍 1").waitFor();
 
   await message(alice, "Three").getByText("Read").waitFor();

@@ -1,5 +1,12 @@
 import type { Timeline, TimelineMessage } from "peerlink";
-import { useEffect, useState, useSyncExternalStore, type FormEvent } from "react";
+import { useTimeline } from "peerlink/react";
+import {
+  useEffect,
+  useState,
+  useSyncExternalStore,
+  type FormEvent,
+} from "react";
+import { LoadError } from "./LoadError";
 import { Message } from "./Message";
 
 function onVisibilityChange(listener: () => void) {
@@ -7,9 +14,22 @@ function onVisibilityChange(listener: () => void) {
   return () => document.removeEventListener("visibilitychange", listener);
 }
 
-export function Chat({ timeline, title, self, onBack }: { timeline: Timeline; title?: string; self: string; onBack: () => void }) {
-  const items = useSyncExternalStore(timeline.subscribe, () => timeline.items);
-  const visible = useSyncExternalStore(onVisibilityChange, () => !document.hidden);
+export function Chat({
+  timeline,
+  title,
+  self,
+  onBack,
+}: {
+  timeline: Timeline;
+  title?: string;
+  self: string;
+  onBack: () => void;
+}) {
+  const { items, error, typists, hasOlder, hasNewer } = useTimeline(timeline);
+  const visible = useSyncExternalStore(
+    onVisibilityChange,
+    () => !document.hidden,
+  );
   const [text, setText] = useState("");
   const [editing, setEditing] = useState<TimelineMessage>();
 
@@ -36,21 +56,68 @@ export function Chat({ timeline, title, self, onBack }: { timeline: Timeline; ti
   return (
     <section className="chat">
       <header>
-        <button className="back" aria-label="Back to the orders" onClick={onBack}>←</button>
+        <button
+          className="back"
+          aria-label="Back to the orders"
+          onClick={onBack}
+        >
+          ←
+        </button>
         <h2>{title}</h2>
-        {timeline.typists.map((peer) => <small key={peer}><span className="person">{peer}</span> is typing…</small>)}
+        {typists.map((peer) => (
+          <small key={peer}>
+            <span className="person">{peer}</span> is typing…
+          </small>
+        ))}
       </header>
+      <LoadError
+        what="The chat"
+        error={error}
+        onRetry={() => void timeline.refresh()}
+      />
       <div className="messages" role="log">
         <ol>
-          {timeline.hasOlder && <li><button onClick={() => void timeline.loadOlder()}>Older messages</button></li>}
-          {items.map((item) => <Message key={item.key} item={item} timeline={timeline} own={item.sender === self} onEdit={compose} />)}
-          {timeline.hasNewer && <li><button onClick={() => void timeline.loadNewest()}>Newest messages</button></li>}
+          {hasOlder && (
+            <li>
+              <button onClick={() => void timeline.loadOlder()}>
+                Older messages
+              </button>
+            </li>
+          )}
+          {items.map((item) => (
+            <Message
+              key={item.key}
+              item={item}
+              timeline={timeline}
+              own={item.sender === self}
+              onEdit={compose}
+            />
+          ))}
+          {hasNewer && (
+            <li>
+              <button onClick={() => void timeline.loadNewest()}>
+                Newest messages
+              </button>
+            </li>
+          )}
         </ol>
       </div>
       <form onSubmit={submit}>
-        <input aria-label="Message" placeholder="Message" maxLength={2_000} value={text} onChange={(event) => type(event.target.value)} />
-        {editing && <button type="button" onClick={() => compose()}>Cancel</button>}
-        <button className="primary" disabled={!text.trim()}>{editing ? "Save" : "Send"}</button>
+        <input
+          aria-label="Message"
+          placeholder="Message, or ask @assistant"
+          maxLength={2_000}
+          value={text}
+          onChange={(event) => type(event.target.value)}
+        />
+        {editing && (
+          <button type="button" onClick={() => compose()}>
+            Cancel
+          </button>
+        )}
+        <button className="primary" disabled={!text.trim()}>
+          {editing ? "Save" : "Send"}
+        </button>
       </form>
     </section>
   );

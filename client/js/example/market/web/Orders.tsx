@@ -1,11 +1,25 @@
 import type { Timeline } from "peerlink";
-import { useState, useSyncExternalStore } from "react";
+import { useConversationList } from "peerlink/react";
+import { useState } from "react";
 import { Chat } from "./Chat";
+import { LoadError } from "./LoadError";
 import type { Session } from "./session";
 
-export function Orders({ session, offline }: { session: Session; offline: boolean }) {
-  const { orders: list, name, goods } = session;
-  const orders = useSyncExternalStore(list.subscribe, () => list.items);
+export function Orders({
+  session,
+  offline,
+}: {
+  session: Session;
+  offline: boolean;
+}) {
+  const { client, goods } = session;
+  const {
+    list,
+    items: orders,
+    loaded,
+    hasMore,
+    error: loadError,
+  } = useConversationList(client);
   const [chat, setChat] = useState<Timeline>();
   const [error, setError] = useState<Error>();
   const title = orders.find((order) => order.name === chat?.name)?.displayName;
@@ -17,35 +31,75 @@ export function Orders({ session, offline }: { session: Session; offline: boolea
 
   return (
     <main className={chat ? "market chatting" : "market"}>
-      {offline && <p className="offline" role="status">Reconnecting. You can keep writing.</p>}
+      {offline && (
+        <p className="offline" role="status">
+          Reconnecting. You can keep writing.
+        </p>
+      )}
       <nav aria-label="Orders">
         <header>
           <h1>Orders</h1>
-          <span className="person">{name}</span>
+          <span className="person">{client.name}</span>
+          <button onClick={() => void client.close()}>Log out</button>
         </header>
+        <LoadError
+          what="The orders"
+          error={loadError}
+          onRetry={() => void list?.refresh()}
+        />
         <ul>
           {orders.map(({ key, name, displayName, lastMessage, unread }) => (
             <li key={key}>
-              <button aria-current={name === chat?.name} onClick={() => open(name)}>
+              <button
+                aria-current={name === chat?.name}
+                onClick={() => open(name)}
+              >
                 <b>{displayName}</b>
-                <small>{lastMessage?.retracted ? "Message deleted" : lastMessage?.withheld ? "Edited after you left" : lastMessage?.text}</small>
-                {unread > 0 && <span className="badge" title="Unread">{unread}</span>}
+                <small>
+                  {lastMessage?.retracted
+                    ? "Message deleted"
+                    : lastMessage?.withheld
+                      ? "Edited after you left"
+                      : lastMessage?.text}
+                </small>
+                {unread > 0 && (
+                  <span className="badge" title="Unread">
+                    {unread}
+                  </span>
+                )}
               </button>
             </li>
           ))}
         </ul>
-        {list.hasMore && <button onClick={() => void list.loadMore()}>Older orders</button>}
+        {hasMore && (
+          <button onClick={() => void list?.loadMore()}>Older orders</button>
+        )}
         <footer>
           {error && <p role="alert">{error.message}</p>}
           {goods.map((item) => (
-            <button key={item} onClick={() => void session.buy(item).then(open, setError)}>Buy: {item}</button>
+            <button
+              key={item}
+              onClick={() => void session.buy(item).then(open, setError)}
+            >
+              Buy: {item}
+            </button>
           ))}
         </footer>
       </nav>
       {chat ? (
-        <Chat key={chat.name} timeline={chat} title={title} self={name} onBack={() => setChat(undefined)} />
+        <Chat
+          key={chat.name}
+          timeline={chat}
+          title={title}
+          self={client.name}
+          onBack={() => setChat(undefined)}
+        />
       ) : (
-        <p className="empty">{list.loaded && orders.length === 0 ? "No orders yet." : "Select an order."}</p>
+        <p className="empty">
+          {loaded && orders.length === 0
+            ? "No orders yet."
+            : "Select an order."}
+        </p>
       )}
     </main>
   );

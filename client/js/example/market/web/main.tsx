@@ -10,19 +10,28 @@ function App() {
   const [state, setState] = useState<State>();
   const [error, setError] = useState<Error>();
 
-  if (session && state !== "closed") return <Orders session={session} offline={state === "reconnecting"} />;
+  if (session && state !== "closed")
+    return <Orders session={session} offline={state === "reconnecting"} />;
 
   function enter(user: string) {
     setSession(undefined);
-    logIn(user, { onState: setState, onError: setError }).then(setSession, setError);
+    setError(undefined);
+    logIn(user, { onState: setState, onError: setError }).then(
+      setSession,
+      setError,
+    );
   }
 
   return (
     <main className="login">
       <h1>Market</h1>
       <p>Open this page in two windows, and log in as both users.</p>
-      <button className="primary" onClick={() => enter("alice")}>Alice, the buyer</button>
-      <button className="primary" onClick={() => enter("bob")}>Bob, the seller</button>
+      <button className="primary" onClick={() => enter("alice")}>
+        Alice, the buyer
+      </button>
+      <button className="primary" onClick={() => enter("bob")}>
+        Bob, the seller
+      </button>
       {error && <p role="alert">Logged out: {error.message}</p>}
     </main>
   );

@@ -4,5 +4,9 @@ export default defineConfig({
   logLevel: "warn",
   // StrictMode makes its checks only in React's development build.
   define: { "process.env.NODE_ENV": '"development"' },
-  build: { outDir: "../../target/market/web", emptyOutDir: true, chunkSizeWarningLimit: 1_000 },
+  build: {
+    outDir: "../../target/market/web",
+    emptyOutDir: true,
+    chunkSizeWarningLimit: 1_000,
+  },
 });

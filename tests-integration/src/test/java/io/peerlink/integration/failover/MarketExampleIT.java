@@ -96,7 +96,6 @@ final class MarketExampleIT {
         environment.put("JWT_SECRET_FILE", SECRET_FILE.toString());
         environment.put("PORT", String.valueOf(PORT));
         environment.put("PYTHON", Tools.python("httpx"));
-        environment.put("PYTHONPATH", directory.resolve("client/python/src").toString());
         environment.put("npm_config_update_notifier", "false");
         return npm.start();
     }
