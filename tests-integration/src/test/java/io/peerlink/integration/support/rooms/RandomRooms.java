@@ -46,6 +46,8 @@ public final class RandomRooms implements AutoCloseable {
         REMOVE_MEMBER(2),
         SHORTEN_RETENTION(3),
         ERASE(2),
+        /** Leaves the users and their rooms for good. Otherwise an erasure would sooner or later list every room again. */
+        MOVE_ON(3),
         DELETE(2),
         DELETE_HISTORY(2);
 
@@ -146,6 +148,12 @@ public final class RandomRooms implements AutoCloseable {
                 users.remove(user);
                 Optional.ofNullable(sessions.remove(user)).ifPresent(PeerLinkClient::close);
                 backEnd.eraseUser(user).join();
+            }
+            case MOVE_ON -> {
+                close();
+                sessions.clear();
+                users.clear();
+                open.clear();
             }
             default -> {
                 open.remove(room);
