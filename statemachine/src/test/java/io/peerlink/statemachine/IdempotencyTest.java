@@ -23,7 +23,8 @@ final class IdempotencyTest {
 
     private static Outcome repeatOf(Outcome first) {
         RequestResult.Sent sent = (RequestResult.Sent) result(first);
-        return new Outcome.Executed(new RequestResult.Sent(sent.conversation(), sent.firstMessageSequence(), sent.sentAtMs(), sent.recipients(), true));
+        return new Outcome.Executed(new RequestResult.Sent(
+                sent.conversation(), sent.firstMessageSequence(), sent.sentAtMs(), sent.recipients(), true));
     }
 
     @Test

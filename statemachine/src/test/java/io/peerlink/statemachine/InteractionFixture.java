@@ -277,7 +277,9 @@ final class InteractionFixture {
             case BACK_END_MESSAGE -> stored("shipped");
             case IMPORTED_MESSAGE ->
                 storedText.contains("historic")
-                                && view.history("api", "past", 0, 1).filter(page -> !page.messages().isEmpty()).isEmpty()
+                                && view.history("api", "past", 0, 1)
+                                        .filter(page -> !page.messages().isEmpty())
+                                        .isEmpty()
                         ? "hidden"
                         : stored("historic");
             case FEED_CURSOR ->

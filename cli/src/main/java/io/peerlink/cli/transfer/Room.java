@@ -1,10 +1,9 @@
 package io.peerlink.cli.transfer;
 
-import java.time.temporal.ChronoUnit;
-import java.time.Instant;
-
 import io.peerlink.client.MessageId;
 import io.peerlink.client.PeerLinkException;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;

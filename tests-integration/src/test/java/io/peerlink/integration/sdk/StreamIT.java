@@ -105,7 +105,8 @@ final class StreamIT extends SdkFixture {
         PeerLinkClient reader = connect("viewer");
         // The peer has the name of a command.
         String[] command = {"--id", "import", "send", "viewer", "--stream"};
-        CommandResult.run(ShellProcess.prepare(ROUTER.servers(), home, "register", "--id", "import"), home, new byte[0]).assertStatus(0);
+        CommandResult.run(ShellProcess.prepare(ROUTER.servers(), home, "register", "--id", "import"), home, new byte[0])
+                .assertStatus(0);
 
         try (ShellProcess process = ShellProcess.start(ROUTER.servers(), home, command)) {
             process.type("Zoë");

@@ -48,7 +48,8 @@ final class InputStreaming {
         if (streaming.opened.isDone()) {
             MessageStream stream = streaming.opened.get();
             var unused = isComplete ? stream.finish() : stream.abort();
-            CompletableFuture.anyOf(ended, isComplete ? stop.first() : stop.second()).get();
+            CompletableFuture.anyOf(ended, isComplete ? stop.first() : stop.second())
+                    .get();
         }
         if (streaming.inputEnded.isCompletedExceptionally()) {
             streaming.inputEnded.get();
