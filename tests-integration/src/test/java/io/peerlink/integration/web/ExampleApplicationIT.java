@@ -41,7 +41,7 @@ final class ExampleApplicationIT {
     private static final String INSTALL = """
             set -e
             mkdir package app
-            cp -r "$PACKAGE"/{src,package.json,tsconfig.json,tsconfig.types.json} package
+            cp -r "$PACKAGE"/{src,package.json,optional-modules.d.ts,tsconfig.json,tsconfig.types.json} package
             ln -s "$PACKAGE/example/node_modules" package/node_modules
             cd app
             echo '{"type": "module"}' > package.json
