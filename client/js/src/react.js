@@ -1,5 +1,4 @@
 // The entry `peerlink/react`. It is separate from the main entry, because it needs React 18 or later.
-"use client";
 import { useEffect, useRef, useState, useSyncExternalStore } from "react";
 
 /** @import { PeerLinkClient } from "./client.js" */
