@@ -62,7 +62,6 @@
       <resource>
         <directory>${project.basedir}/../client/js/src</directory>
         <targetPath>io/peerlink/server/console/peerlink</targetPath>
-        <excludes><exclude>file-store.js</exclude><exclude>react.js</exclude></excludes>
       </resource>
     </resources>
     <plugins>
