@@ -526,7 +526,7 @@ async function identify(http, limits, deadline) {
     try {
       return await http.request("GET", "/v1/me", { timeoutMs: Math.min(limits.attachTimeoutMs, limits.connectTimeoutMs) });
     } catch (error) {
-      const delay = Object(error).retryAfterMs ?? backoff(failures, limits.reconnectMinMs, limits.reconnectMaxMs);
+      const delay = backoff(failures, limits.reconnectMinMs, limits.reconnectMaxMs);
       if (!(error instanceof PeerLinkError && error.retryable) || performance.now() + delay > deadline) throw error;
       await sleep(delay);
     }

@@ -23,7 +23,7 @@ const BYTES_PER_MS = (64 << 10) / 1_000;
 const BODY_BYTES_MAX = 1 << 20;
 const CONTENT_TYPE_LENGTH_MAX = 127 - "; stream=aborted".length;
 /** How long an aborted stream waits out an outage to record its end. */
-const ABORT_PATIENCE_MS = 60_000;
+const ABORT_TIMEOUT_MS = 60_000;
 const encoder = new TextEncoder();
 
 /**
@@ -146,13 +146,13 @@ export class Stream {
     await this.#until(() => this.#first !== undefined || this.#failure !== undefined);
     const first = this.#first;
     if (first === undefined) throw this.#failure?.cause;
-    const sent = await this.#persist(() => (this.#pace(first), this.#host.send(first, this.#options)));
+    const sent = await this.#retry(() => (this.#pace(first), this.#host.send(first, this.#options)));
     /** @type {{text: string, state: StreamState}} */
     let written = { text: first, state: "open" };
     while (written.state === "open") {
       await this.#until(() => this.#state !== "open" || this.#text !== written.text);
       try {
-        written = await this.#persist(() => this.#edit(sent.id));
+        written = await this.#retry(() => this.#edit(sent.id));
       } catch (error) {
         if (this.#state === "aborted" && this.#text === written.text) throw error;
         this.#abort(error);
@@ -191,12 +191,12 @@ export class Stream {
    * @template T
    * @param {() => Promise<T>} call
    */
-  async #persist(call) {
+  async #retry(call) {
     for (let failures = 0; ; failures++) {
       try {
         return await call();
       } catch (error) {
-        const isOverdue = this.#failure && performance.now() - this.#failure.at > ABORT_PATIENCE_MS;
+        const isOverdue = this.#failure && performance.now() - this.#failure.at > ABORT_TIMEOUT_MS;
         if (!(error instanceof PeerLinkError && isTransient(error)) || isOverdue) throw error;
         const ended = this.#host.failure();
         if (ended) throw ended;

@@ -44,7 +44,7 @@ test("another device's equal text does not replace a pending one", async (t) => 
   assert.deepEqual(shown(session.timeline), ["ok", "ok (pending)"]);
 });
 
-test("if the routers are too old to look a key up, the outcome ends the doubt", async (t) => {
+test("if the routers are too old to look a key up, own messages stay hidden until the outcome", async (t) => {
   let respond;
   const session = await open(t, { send: () => new Promise((resolve) => (respond = resolve)) });
   await session.read(page([]));

@@ -31,6 +31,7 @@ test("a lost response buys once, a failed load can be retried, and a logout clea
   await alice.route("**/v1/conversations/*/messages*", (route) => route.fulfill({ ...problem, json: { code: "INTERNAL", detail: "it broke" } }));
   await click(alice, "Buy: Oak desk");
   await alice.getByText("The chat could not be loaded: it broke").waitFor();
+  await button(alice, "Retry").waitFor();
   await alice.getByRole("navigation").getByText("The parcel is on its way").waitFor();
   await alice.unrouteAll();
   // Another read may have repaired the chat already.

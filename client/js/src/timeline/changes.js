@@ -146,8 +146,8 @@ export class PendingChanges {
       await this.#host.writer.change(change, { until, waits });
       entry.applied = true;
       // A retry of an earlier edit would undo this one, and a retraction leaves nothing to change.
-      const isMoot = (/** @type {Entry} */ other) => (change.type === "retract" ? other.change.id === change.id : other.error && targetOf(other.change) === targetOf(change));
-      for (const other of this.#entries) if (!other.applied && isMoot(other)) this.#entries.delete(other);
+      const isSuperseded = (/** @type {Entry} */ other) => (change.type === "retract" ? other.change.id === change.id : other.error && targetOf(other.change) === targetOf(change));
+      for (const other of this.#entries) if (!other.applied && isSuperseded(other)) this.#entries.delete(other);
       this.#host.applied();
     } catch (error) {
       // After CLOSED, the timeline that loads the saved state applies it.
@@ -162,7 +162,7 @@ function sizeOf(change) {
 }
 
 /**
- * Of two changes with the same target, the later one replaces the earlier.
+ * Returns what a change modifies. A change supersedes the earlier changes with the same target.
  * @param {Change} change
  */
 function targetOf(change) {

@@ -19,17 +19,17 @@ export class OwnMessages {
   }
 
   /** Returns the messages that can be shown without doubling a pending item. */
-  certain() {
-    const doubtful = new Set(this.#doubtful());
-    return this.#host.messages().filter((message) => !doubtful.has(message));
+  visible() {
+    const hidden = new Set(this.#unidentified());
+    return this.#host.messages().filter((message) => !hidden.has(message));
   }
 
-  /** Asks the routers about the hidden messages. If they cannot answer, the outcomes of the sends end the doubt. */
+  /** Asks the routers about the hidden messages. If they cannot answer, the messages stay hidden until the sends have their outcomes. */
   async check() {
-    if (this.#checking || this.#doubtful().length === 0) return;
+    if (this.#checking || this.#unidentified().length === 0) return;
     this.#checking = true;
     try {
-      for (let newest = this.#doubtful().at(-1); newest; newest = this.#doubtful().at(-1)) {
+      for (let newest = this.#unidentified().at(-1); newest; newest = this.#unidentified().at(-1)) {
         if (!(await this.#identifySends())) return;
         this.#checkedUpTo = newest.sequence;
       }
@@ -53,7 +53,7 @@ export class OwnMessages {
     return true;
   }
 
-  #doubtful() {
+  #unidentified() {
     const { self, sends, messages } = this.#host;
     const { uncertain } = sends;
     const after = Math.max(this.#checkedUpTo, Math.min(...uncertain.map((draft) => draft.after)));

@@ -4,7 +4,7 @@
 export class SilentStreams {
   #limitMs;
   #changed;
-  /** @type {Map<string, {editedAt: string, heardAt: number}>} the open streams by id */
+  /** @type {Map<string, {editedAt: string, updatedAt: number}>} the open streams by id */
   #open = new Map();
   /** @type {ReturnType<typeof setTimeout> | undefined} */
   #timer;
@@ -32,9 +32,9 @@ export class SilentStreams {
       const editedAt = json.edited_at ?? json.sent_at;
       const before = known.get(json.id);
       const isSame = before && Date.parse(before.editedAt) === Date.parse(editedAt);
-      this.#open.set(json.id, isSame ? before : { editedAt, heardAt: before ? now : Math.min(now, Date.parse(editedAt)) });
+      this.#open.set(json.id, isSame ? before : { editedAt, updatedAt: before ? now : Math.min(now, Date.parse(editedAt)) });
     }
-    const next = Math.min(...[...this.#open.values()].map(({ heardAt }) => heardAt + this.#limitMs - now).filter((ms) => ms > 0));
+    const next = Math.min(...[...this.#open.values()].map(({ updatedAt }) => updatedAt + this.#limitMs - now).filter((ms) => ms > 0));
     clearTimeout(this.#timer);
     if (next < Infinity && !this.#closed) this.#timer = setTimeout(this.#changed, next);
   }
@@ -44,8 +44,8 @@ export class SilentStreams {
    * @returns {TimelineMessage}
    */
   marked(message) {
-    const heardAt = this.#open.get(message.id)?.heardAt ?? Infinity;
-    return Date.now() - heardAt >= this.#limitMs ? { ...message, stream: "interrupted" } : message;
+    const updatedAt = this.#open.get(message.id)?.updatedAt ?? Infinity;
+    return Date.now() - updatedAt >= this.#limitMs ? { ...message, stream: "interrupted" } : message;
   }
 
   close() {

@@ -278,7 +278,7 @@ export class Timeline {
 
   #items() {
     this.#streams.observe(this.#window.entries);
-    return this.#sends.after(this.#changes.over(this.#own.certain().map((message) => this.#streams.marked(message))));
+    return this.#sends.after(this.#changes.over(this.#own.visible().map((message) => this.#streams.marked(message))));
   }
 
   /** @param {boolean} typing */

@@ -25,7 +25,7 @@ _BYTES_PER_SECOND = 64 << 10
 # No router accepts a larger body. One with a lower limit refuses the edit.
 _BODY_BYTES_MAX = 1 << 20
 # How long an aborted stream waits out an outage to record its end.
-_ABORT_PATIENCE_SECONDS = 60
+_ABORT_TIMEOUT_SECONDS = 60
 _CONTENT_TYPE_LENGTH_MAX = 127 - len("; stream=aborted")
 
 
@@ -100,7 +100,7 @@ class Stream:
         if self._first is None and self._failure:
             raise self._failure
         written = self._first or b""
-        sent = await self._persist(partial(self._send, written, f"{self._type}; stream=open"))
+        sent = await self._retry(partial(self._send, written, f"{self._type}; stream=open"))
         state, due = "open", _due(written)
         while state == "open":
             while self._state == "open" and len(self._text) == len(written):
@@ -108,7 +108,7 @@ class Stream:
                 await self._changed.wait()
             await asyncio.sleep(due - time.monotonic())
             try:
-                written, state, due = await self._persist(partial(self._update, sent.id))
+                written, state, due = await self._retry(partial(self._update, sent.id))
             except Exception as error:
                 if self._state == "aborted" and self._text == written:
                     raise self._abort(error) from None
@@ -137,13 +137,13 @@ class Stream:
             self._version = edited["version"]
             await asyncio.sleep(due - time.monotonic())
 
-    async def _persist(self, call: Callable[[], Awaitable[T]]) -> T:
+    async def _retry(self, call: Callable[[], Awaitable[T]]) -> T:
         failures = 0
         while True:
             try:
                 return await call()
             except PeerLinkError as error:
-                if not error.retryable or (self._failure and time.monotonic() - self._aborted_at > _ABORT_PATIENCE_SECONDS):
+                if not error.retryable or (self._failure and time.monotonic() - self._aborted_at > _ABORT_TIMEOUT_SECONDS):
                     raise
                 if error.code != "RATE_LIMITED":
                     LOG.warning("a stream retries after %s", error)

@@ -37,7 +37,7 @@ public final class MessageStream implements AutoCloseable {
     private static final long BYTES_PER_SECOND = 64 * 1_024;
     private static final long BACKOFF_MS_MAX = 5_000;
     /** How long an aborted stream waits out an outage to record its end. */
-    private static final Duration ABORT_PATIENCE = Duration.ofSeconds(60);
+    private static final Duration ABORT_TIMEOUT = Duration.ofSeconds(60);
     /** No router accepts a larger body. */
     private static final int BODY_BYTES_MAX = 1 << 20;
 
@@ -268,13 +268,13 @@ public final class MessageStream implements AutoCloseable {
         });
     }
 
-    private void refused(SendReceipt message, PeerLinkException error, int failures, boolean wasLastResort) {
+    private void refused(SendReceipt message, PeerLinkException error, int failures, boolean wasAbortEdit) {
         if (error.code() == ErrorCode.UPGRADE_PENDING && versioned) {
             versioned = false;
             after(0, () -> edit(message, 0));
         } else if (!retries(error, failures, () -> edit(message, failures + 1))) {
             PeerLinkException cause = fail(error);
-            if (wasLastResort) {
+            if (wasAbortEdit) {
                 ended.completeExceptionally(cause);
             } else {
                 dropUnwrittenText();
@@ -303,7 +303,7 @@ public final class MessageStream implements AutoCloseable {
 
     /** Schedules the next attempt and returns true, if the error is temporary. */
     private synchronized boolean retries(PeerLinkException error, int failures, Runnable next) {
-        boolean isOverdue = state == State.ABORTED && System.nanoTime() - abortedNanos > ABORT_PATIENCE.toNanos();
+        boolean isOverdue = state == State.ABORTED && System.nanoTime() - abortedNanos > ABORT_TIMEOUT.toNanos();
         if (!(error.retryable() || error.code() == ErrorCode.OUTCOME_UNKNOWN) || isOverdue) {
             return false;
         }

@@ -203,7 +203,7 @@ public enum Rejection {
     /** An import names a group that does not share its history. */
     IMPORT_WITHOUT_SHARING(121),
     /** The sender of an imported message is neither the issuer's user nor its back end, or is erased. */
-    IMPORT_OF_STRANGER(122);
+    IMPORT_SENDER_UNKNOWN(122);
 
     private final int number;
 

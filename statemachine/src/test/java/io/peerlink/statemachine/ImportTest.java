@@ -84,12 +84,12 @@ final class ImportTest {
     }
 
     @Test
-    void aStrangerAmongTheSendersRefusesTheWholeImport() {
+    void oneInvalidSenderRefusesTheWholeImport() {
         scenario.one(OutboxCommands.eraseSelf("bob"));
 
-        for (String stranger : List.of("cyd", "agent", "nobody", "bob")) {
-            assertThat(importInto("room", 0, "ann", stranger))
-                    .isEqualTo(new Outcome.Refused(Rejection.IMPORT_OF_STRANGER));
+        for (String invalidSender : List.of("cyd", "agent", "nobody", "bob")) {
+            assertThat(importInto("room", 0, "ann", invalidSender))
+                    .isEqualTo(new Outcome.Refused(Rejection.IMPORT_SENDER_UNKNOWN));
         }
         assertThat(scenario.tablesWith("by ann")).isEmpty();
     }

@@ -33,7 +33,7 @@ final class TextLines {
         InputStream input = new BufferedInputStream(file, BUFFER);
         byte[] start = peek(input);
         if (start.length >= 2 && start[0] == 0x1f && start[1] == (byte) 0x8b) {
-            input = new BufferedInputStream(new GZIPInputStream(neverDry(input), BUFFER), BUFFER);
+            input = new BufferedInputStream(new GZIPInputStream(alwaysAvailable(input), BUFFER), BUFFER);
             start = peek(input);
         }
         charset = UserText.detect(start);
@@ -52,7 +52,7 @@ final class TextLines {
     }
 
     /** GZIPInputStream silently ends between two members of a file if a pipe has no bytes ready at that moment. */
-    private static InputStream neverDry(InputStream input) {
+    private static InputStream alwaysAvailable(InputStream input) {
         return new FilterInputStream(input) {
             @Override
             public int available() {

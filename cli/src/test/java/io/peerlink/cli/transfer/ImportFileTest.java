@@ -118,7 +118,7 @@ final class ImportFileTest {
                 List.of(message(TIME, "'text':7"), "must be a string"),
                 List.of(message(TIME, "'text':'\\ud83d'"), "half of a surrogate pair"),
                 List.of(message(TIME, "'text':'x','retracted':true"), "cannot have a text"),
-                List.of(message(TIME, "'text':'x','id':1"), "id"),
+                List.of(message(TIME, "'text':'x','id':1"), "another message of the group has the id"),
                 List.of(message(TIME, "'text':'x'").replace("room", "Room"), "names ignore case"),
                 List.of(message(TIME, "'text':'x'").replace("ann", "ann "), "surrounding spaces"),
                 List.of(message(TIME, "'text':'x'") + "{}", "JSON"),

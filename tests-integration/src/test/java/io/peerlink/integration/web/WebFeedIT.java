@@ -108,10 +108,11 @@ final class WebFeedIT {
         assertThat(cms.get(blog + "?group=" + room).body())
                 .isEqualTo(cms.get(blog + "?group=unused").body().replace("unused", room));
         cms.get(blog + "?after=" + api.get(FEED + "?after=now").text("cursor")).expect(400, "BAD_ID");
-        for (WebClient stranger : List.of(cms, ann)) {
-            stranger.get(FEED).expect(403, "NOT_PERMITTED");
-            stranger.get("/v1/issuers/shop/users/ann").expect(403, "NOT_PERMITTED");
-            stranger.post("/v1/issuers/shop/groups/" + room + "/import", "{'after':1,'messages':[]}")
+        for (WebClient unauthorized : List.of(cms, ann)) {
+            unauthorized.get(FEED).expect(403, "NOT_PERMITTED");
+            unauthorized.get("/v1/issuers/shop/users/ann").expect(403, "NOT_PERMITTED");
+            unauthorized
+                    .post("/v1/issuers/shop/groups/" + room + "/import", "{'after':1,'messages':[]}")
                     .expect(403, "NOT_PERMITTED");
         }
     }

@@ -44,7 +44,7 @@ public final class ErrorMapper {
             case PROFILE_FIXED, GRANT_NOT_TRANSFERABLE -> ErrorCode.NOT_PERMITTED;
             case ALLOWANCE_USED -> ErrorCode.RATE_LIMITED;
             case TOO_MANY_MANAGED_GROUPS -> ErrorCode.TOO_MANY_GROUPS;
-            case NOT_MANAGED, IMPORT_OF_STRANGER -> ErrorCode.UNKNOWN_NAME;
+            case NOT_MANAGED, IMPORT_SENDER_UNKNOWN -> ErrorCode.UNKNOWN_NAME;
             default -> ErrorCode.valueOf(rejection.name());
         };
     }
@@ -199,7 +199,7 @@ public final class ErrorMapper {
             case REACTION_NOT_LISTED -> "your issuer permits only the keys in its list as a reaction (reactions)";
             case IMPORT_AFTER_MEMBER -> "the group has had a member, so it takes no import";
             case IMPORT_WITHOUT_SHARING -> "the group does not share its history, so no member could read the import";
-            case IMPORT_OF_STRANGER -> "a sender is neither a user of the issuer nor its back end, or was erased";
+            case IMPORT_SENDER_UNKNOWN -> "a sender is neither a user of the issuer nor its back end, or was erased";
             case UNKNOWN_MESSAGE -> "you have no message with this id";
             case NOT_THE_SENDER ->
                 "only the sender, or an owner or admin of the group, can cancel or retract a message";
@@ -293,7 +293,7 @@ public final class ErrorMapper {
             case REACTION_NOT_LISTED -> "use one of the reactions that the application offers";
             case IMPORT_AFTER_MEMBER -> "import into a new group, and add its members afterwards";
             case IMPORT_WITHOUT_SHARING -> "set the group's history to shared";
-            case IMPORT_OF_STRANGER -> "create the user first, or omit the messages of an erased user";
+            case IMPORT_SENDER_UNKNOWN -> "create the user first, or omit the messages of an erased user";
             case TOO_MANY_REACTIONS -> "use a key that the message already has";
             case CONFINED -> "write to the back end, or in a group";
             case BAD_RETENTION -> "choose a time in that range, or ask an operator to raise retention.max";

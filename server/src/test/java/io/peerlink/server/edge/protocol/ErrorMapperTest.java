@@ -29,7 +29,7 @@ final class ErrorMapperTest {
                         .replaceFirst("^(EDIT|RETRACT)_WINDOW_CLOSED$", "NOT_PERMITTED")
                         .replace("REACTION_NOT_LISTED", "BAD_REQUEST")
                         .replaceFirst("^IMPORT_(AFTER_MEMBER|WITHOUT_SHARING)$", "NOT_IMPORTABLE")
-                        .replace("IMPORT_OF_STRANGER", "UNKNOWN_NAME")
+                        .replace("IMPORT_SENDER_UNKNOWN", "UNKNOWN_NAME")
                         .replaceFirst("^(EDIT_BY_OTHER|CONFINED|INVITATION_NEEDED)$", "NOT_PERMITTED")
                         .replace("EDIT_TOO_LARGE", "BODY_TOO_LARGE")
                         .replaceFirst("^BAD_(TITLE|ORDER_KEY)$", "BAD_REQUEST")

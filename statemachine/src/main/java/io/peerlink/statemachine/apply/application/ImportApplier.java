@@ -80,7 +80,7 @@ public final class ImportApplier {
                     ? state.peers().find(sender)
                     : state.peers().findActive(sender);
             if (peer == null || !(sender.equals(backEnd) || UserApplier.isUser(issuer, peer))) {
-                return Rejection.IMPORT_OF_STRANGER;
+                return Rejection.IMPORT_SENDER_UNKNOWN;
             }
         }
         return null;

@@ -46,8 +46,8 @@ public final class RandomRooms implements AutoCloseable {
         REMOVE_MEMBER(2),
         SHORTEN_RETENTION(3),
         ERASE(2),
-        /** Leaves the users and their rooms for good. Otherwise an erasure would sooner or later list every room again. */
-        MOVE_ON(3),
+        /** Abandons the users and their rooms. Otherwise an erasure would sooner or later list every room again. */
+        REPLACE_USERS(3),
         DELETE(2),
         DELETE_HISTORY(2);
 
@@ -149,7 +149,7 @@ public final class RandomRooms implements AutoCloseable {
                 Optional.ofNullable(sessions.remove(user)).ifPresent(PeerLinkClient::close);
                 backEnd.eraseUser(user).join();
             }
-            case MOVE_ON -> {
+            case REPLACE_USERS -> {
                 close();
                 sessions.clear();
                 users.clear();
