@@ -45,10 +45,15 @@ public record Bench(Path checkout, List<String> servers, Optional<Path> authorit
      * @throws IllegalStateException if it failed
      */
     public static JsonObject figures(ProcessBuilder load) throws IOException, InterruptedException {
-        Process process = load.redirectOutput(ProcessBuilder.Redirect.PIPE).start();
+        return figures(load.redirectOutput(ProcessBuilder.Redirect.PIPE).start());
+    }
+
+    /** Like {@link #figures(ProcessBuilder)}, for a running generator whose output is piped. */
+    public static JsonObject figures(Process process) throws IOException, InterruptedException {
+        String command = process.info().commandLine().orElse("the load generator");
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         if (process.waitFor() != 0) {
-            throw new IllegalStateException(String.join(" ", load.command()) + " failed:\n" + output);
+            throw new IllegalStateException(command + " failed:\n" + output);
         }
         List<String> lines = output.lines().toList();
         return new Gson().fromJson(lines.get(lines.size() - 1), JsonObject.class);

@@ -1,4 +1,4 @@
-package io.peerlink.benchmarks.nats;
+package io.peerlink.benchmarks.comparison;
 
 import java.io.IOException;
 import java.nio.file.Files;

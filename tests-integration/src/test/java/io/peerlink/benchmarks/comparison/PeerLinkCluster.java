@@ -1,4 +1,9 @@
-package io.peerlink.benchmarks.nats;
+package io.peerlink.benchmarks.comparison;
+
+import java.util.List;
+import io.peerlink.cli.local.LocalRouter;
+import java.io.UncheckedIOException;
+import static io.peerlink.testing.Timeouts.PATIENCE;
 
 import io.peerlink.benchmarks.contention.Bench;
 import io.peerlink.cli.local.LocalCluster;
@@ -13,26 +18,42 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Three routers of a distribution, loaded by that distribution's own {@code peerlink bench} if it has the workload. */
 final class PeerLinkCluster implements Contender {
-    static final Path CHECKOUT = Path.of("bin/target/dist").toAbsolutePath();
-
-    /** No release has these workloads, but they need only its protocol. */
-    private static final Set<String> UNRELEASED_WORKLOADS = Set.of("mesh", "scatter");
+    static final Path CHECKOUT = Path.of(System.getProperty("peerlink.checkout", ""), "bin/target/dist").toAbsolutePath();
 
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 
     private final Path distribution;
     private final LocalCluster routers;
+
+    /** The output of {@code peerlink bench --help}. */
+    private final String workloads;
+
     private @Nullable PeerLinkClient client;
 
     PeerLinkCluster(Path distribution, Path directory, boolean trims) {
         this.distribution = distribution;
+        this.workloads = help(distribution);
         this.routers = LocalCluster.prepare(
                 distribution, directory, 3, trims ? "retention.history = " + SHORT_HISTORY_SECONDS + "s" : "");
+    }
+
+    private static String help(Path distribution) {
+        try {
+            Process help = new ProcessBuilder(distribution.resolve("bin/peerlink").toString(), "bench", "--help")
+                    .redirectErrorStream(true)
+                    .start();
+            return new String(help.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        } catch (IOException e) {
+            throw new UncheckedIOException(distribution + " is not a PeerLink distribution", e);
+        }
+    }
+
+    List<LocalRouter> routers() {
+        return routers.routers();
     }
 
     @Override
@@ -68,19 +89,14 @@ final class PeerLinkCluster implements Contender {
 
     /** Release 0.1.0 has no queues. */
     @Override
-    public boolean supports(Load load) throws IOException {
-        if (!load.workload().equals("queue")) {
-            return true;
-        }
-        Process help = new ProcessBuilder(distribution.resolve("bin/peerlink").toString(), "bench", "--help")
-                .redirectErrorStream(true)
-                .start();
-        return new String(help.getInputStream().readAllBytes(), StandardCharsets.UTF_8).contains(" queue ");
+    public boolean supports(Load load) {
+        return !load.workload().equals("queue") || workloads.contains(" queue ");
     }
 
     @Override
     public ProcessBuilder generator(Load load, int warmUpSeconds, int seconds) {
-        Path generator = UNRELEASED_WORKLOADS.contains(load.workload()) ? CHECKOUT : distribution;
+        // Older releases lack some workloads, which need only their protocol.
+        Path generator = workloads.contains(" " + load.workload() + " ") ? distribution : CHECKOUT;
         return new Bench(generator, routers.servers(), Optional.empty())
                 .process(load.workload(), seconds, warmUpSeconds, load.options());
     }

@@ -1,4 +1,4 @@
-package io.peerlink.benchmarks.nats;
+package io.peerlink.benchmarks.comparison;
 
 import java.util.List;
 import java.util.OptionalDouble;

@@ -1,4 +1,6 @@
-package io.peerlink.benchmarks.nats;
+package io.peerlink.benchmarks.comparison;
+
+import java.util.Map;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -22,6 +24,11 @@ interface Contender extends AutoCloseable {
     /** Returns true if this version supports the workload. */
     default boolean supports(Load load) throws IOException, InterruptedException {
         return true;
+    }
+
+    /** Returns the ways in which this system can run a load, by name. The best one counts. The usual way has an empty name. */
+    default Map<String, Load> modes(Load load) {
+        return Map.of("", load);
     }
 
     /** Returns a load generator that prints its results as JSON on its last line, with the field names of {@code peerlink bench}. */

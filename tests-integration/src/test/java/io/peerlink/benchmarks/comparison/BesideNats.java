@@ -1,4 +1,6 @@
-package io.peerlink.benchmarks.nats;
+package io.peerlink.benchmarks.comparison;
+
+import java.util.function.BiConsumer;
 
 import com.google.gson.JsonObject;
 import io.peerlink.benchmarks.contention.Bench;
@@ -14,7 +16,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.Callable;
-import java.util.function.ObjDoubleConsumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -33,7 +34,6 @@ import picocli.CommandLine.Option;
             "Needs nats-server 2.15 or newer on the PATH. Run nothing else on the machine."
         })
 public final class BesideNats implements Callable<Integer> {
-    private static final int COLD_SECONDS = 15;
     private static final int SENDS_AROUND_KILL = 200;
 
     enum Nats {
@@ -84,11 +84,16 @@ public final class BesideNats implements Callable<Integer> {
     private @Nullable Path chart;
 
     public static void main(String[] arguments) {
+        run(new BesideNats(), arguments);
+    }
+
+    /** Runs a command, and kills the servers that it has started when this process exits. */
+    static void run(Callable<Integer> command, String[] arguments) {
         Runtime.getRuntime()
                 .addShutdownHook(new Thread(
                         () -> ProcessHandle.current().descendants().forEach(ProcessHandle::destroyForcibly),
                         "kill-servers"));
-        System.exit(new CommandLine(new BesideNats())
+        System.exit(new CommandLine(command)
                 .setCaseInsensitiveEnumValuesAllowed(true)
                 .setUsageHelpAutoWidth(true)
                 .execute(arguments));
@@ -139,14 +144,16 @@ public final class BesideNats implements Callable<Integer> {
         }
         try (Contender contender = factory.create(Files.createTempDirectory("peerlink-beside-"), trims)) {
             StealTime steal = new StealTime();
-            measure(contender, selected, (row, figure) -> {
-                System.err.printf("  %-42s %12s   steal time %d%%%n", row.title, row.format(figure), steal.percent());
-                results.add(row, name, figure);
+            measure(contender, selected, (row, sample) -> {
+                System.err.printf(
+                        "  %-42s %12s %-11s steal time %d%%%n",
+                        row.title, row.format(sample.figure()), sample.mode(), steal.percent());
+                results.add(row, name, sample);
             });
         }
     }
 
-    private void measure(Contender contender, List<Row> selected, ObjDoubleConsumer<Row> result)
+    private void measure(Contender contender, List<Row> selected, BiConsumer<Row, Results.Sample> result)
             throws IOException, InterruptedException {
         long begun = System.nanoTime();
         contender.start();
@@ -159,21 +166,18 @@ public final class BesideNats implements Callable<Integer> {
                 warm = true;
             }
             switch (row) {
-                case START -> result.accept(row, startSeconds);
-                case COLD -> result.accept(row, run(contender, row.load(), 0, COLD_SECONDS));
-                case FAILOVER -> result.accept(row, failoverGapSeconds(contender));
+                case START -> result.accept(row, new Results.Sample("", startSeconds));
+                case FAILOVER -> result.accept(row, new Results.Sample("", failoverGapSeconds(contender)));
                 default -> {
                     if (contender.supports(row.load())) {
-                        result.accept(row, run(contender, row.load(), warmUpSeconds(row), seconds));
+                        for (var mode : contender.modes(row.load()).entrySet()) {
+                            double figure = run(contender, mode.getValue(), row.warmUpSeconds(warmUp), row.seconds(seconds));
+                            result.accept(row, new Results.Sample(mode.getKey(), figure));
+                        }
                     }
                 }
             }
         }
-    }
-
-    /** The mesh needs longer, because its generator has much code to compile, and trimming starts only after the retention. */
-    private int warmUpSeconds(Row row) {
-        return row.load().workload().equals("mesh") ? warmUp + Contender.SHORT_HISTORY_SECONDS : warmUp;
     }
 
     /** Runs two loads, because many small log entries and few large ones exercise different code. */

@@ -1,4 +1,8 @@
-package io.peerlink.benchmarks.nats;
+package io.peerlink.benchmarks.comparison;
+
+import java.util.Map;
+import java.util.TreeMap;
+import static io.peerlink.testing.Timeouts.PATIENCE;
 
 import io.nats.client.Connection;
 import io.nats.client.ErrorListener;
@@ -118,6 +122,13 @@ final class NatsCluster implements Contender {
                     .build());
         }
         return connection;
+    }
+
+    @Override
+    public Map<String, Load> modes(Load load) {
+        return load.isPipelined()
+                ? new TreeMap<>(Map.of("", load, "fast ingest", load.with("--fast-ingest")))
+                : Map.of("", load);
     }
 
     @Override

@@ -1,11 +1,12 @@
-package io.peerlink.benchmarks.nats;
+package io.peerlink.benchmarks.comparison;
+
+import static io.peerlink.testing.Timeouts.PATIENCE;
 
 import com.google.gson.JsonObject;
 import io.nats.client.Connection;
 import io.nats.client.ConsumeOptions;
 import io.nats.client.Dispatcher;
 import io.nats.client.ErrorListener;
-import io.nats.client.JetStream;
 import io.nats.client.JetStreamApiException;
 import io.nats.client.JetStreamManagement;
 import io.nats.client.MessageHandler;
@@ -100,6 +101,9 @@ public final class NatsLoad implements Callable<Integer> {
             defaultValue = "0")
     private int maxAge;
 
+    @Option(names = "--fast-ingest", description = "uses cumulative acknowledgements instead of one for each message")
+    private boolean fastIngest;
+
     private final Histogram micros = new ConcurrentHistogram(3);
     private final AtomicLong failures = new AtomicLong();
 
@@ -137,6 +141,9 @@ public final class NatsLoad implements Callable<Integer> {
         Connection first = connect();
         JetStreamManagement management = first.jetStreamManagement();
         createStream(management);
+        if (fastIngest) {
+            FastIngest.allow(first, management.getStreamInfo(STREAM).getConfiguration());
+        }
         servers = List.of(servers.get(leaderOf(STREAM, first)));
         switch (workload) {
             case "latency" -> inFlight = 1;
@@ -163,15 +170,19 @@ public final class NatsLoad implements Callable<Integer> {
             case "mesh" -> startMesh();
             case "scatter" -> {
                 AtomicLong sent = new AtomicLong();
-                startSender(connect().jetStream(), () -> subject(sent.getAndIncrement() % SCATTER_RECIPIENTS));
+                startSender(publisher(connect()), () -> subject(sent.getAndIncrement() % SCATTER_RECIPIENTS));
             }
             default -> {
                 for (int i = 0; i < senders; i++) {
                     String subject = subject(i);
-                    startSender(connect().jetStream(), () -> subject);
+                    startSender(publisher(connect()), () -> subject);
                 }
             }
         }
+    }
+
+    private Publisher publisher(Connection connection) throws IOException {
+        return fastIngest ? new FastIngest(connection) : Publisher.asynchronous(connection.jetStream());
     }
 
     private static String subject(long number) {
@@ -181,9 +192,9 @@ public final class NatsLoad implements Callable<Integer> {
     /** Each peer has a connection, a subject and a replicated consumer. NATS has no receipts. */
     private void startMesh() throws IOException, InterruptedException, JetStreamApiException {
         Semaphore undelivered = new Semaphore(inFlight);
-        List<JetStream> peers = new ArrayList<>();
+        List<Publisher> peers = new ArrayList<>();
         for (int peer = 0; peer < MESH_PEERS; peer++) {
-            peers.add(receive("peer-" + peer, subject(peer), undelivered::release));
+            peers.add(publisher(receive("peer-" + peer, subject(peer), undelivered::release)));
         }
         SplittableRandom random = new SplittableRandom(1);
         LongConsumer sendOne = dueNanos -> {
@@ -227,7 +238,7 @@ public final class NatsLoad implements Callable<Integer> {
     }
 
     /** The consumer is durable, so its confirmations are replicated as PeerLink's are. */
-    private JetStream receive(String consumer, String subject, Runnable then)
+    private Connection receive(String consumer, String subject, Runnable then)
             throws IOException, InterruptedException, JetStreamApiException {
         PushSubscribeOptions options = PushSubscribeOptions.builder()
                 .durable(consumer)
@@ -247,7 +258,7 @@ public final class NatsLoad implements Callable<Integer> {
             then.run();
         };
         connection.jetStream().subscribe(subject, dispatcher, handler, false, options);
-        return connection.jetStream();
+        return connection;
     }
 
     /** A work-queue stream requires an acknowledgement for each message. */
@@ -278,17 +289,17 @@ public final class NatsLoad implements Callable<Integer> {
         return state.getLastSequence() - state.getMsgCount();
     }
 
-    private void startSender(JetStream stream, Supplier<String> subject) {
+    private void startSender(Publisher publisher, Supplier<String> subject) {
         if (rate == 0 && !isQueue()) {
             for (int i = 0; i < inFlight; i++) {
-                keepSending(stream, subject);
+                keepSending(publisher, subject);
             }
             return;
         }
         startThread(
                 isQueue()
-                        ? () -> produce(stream, subject.get())
-                        : () -> pace(due -> send(stream, subject.get(), due, () -> {})));
+                        ? () -> produce(publisher, subject.get())
+                        : () -> pace(due -> send(publisher, subject.get(), due, () -> {})));
     }
 
     private static void startThread(Runnable sending) {
@@ -297,18 +308,18 @@ public final class NatsLoad implements Callable<Integer> {
         sender.start();
     }
 
-    private void keepSending(JetStream stream, Supplier<String> subject) {
+    private void keepSending(Publisher publisher, Supplier<String> subject) {
         if (!stopped) {
-            send(stream, subject.get(), System.nanoTime(), () -> keepSending(stream, subject));
+            send(publisher, subject.get(), System.nanoTime(), () -> keepSending(publisher, subject));
         }
     }
 
-    private void produce(JetStream stream, String subject) {
+    private void produce(Publisher publisher, String subject) {
         Semaphore window = new Semaphore(inFlight);
         while (!stopped) {
             lead.acquireUninterruptibly();
             window.acquireUninterruptibly();
-            send(stream, subject, System.nanoTime(), window::release);
+            send(publisher, subject, System.nanoTime(), window::release);
         }
     }
 
@@ -322,10 +333,10 @@ public final class NatsLoad implements Callable<Integer> {
         }
     }
 
-    private void send(JetStream stream, String subject, long dueNanos, Runnable then) {
+    private void send(Publisher publisher, String subject, long dueNanos, Runnable then) {
         byte[] body = ByteBuffer.allocate(size).putLong(dueNanos).array();
-        stream.publishAsync(subject, body).whenComplete((acknowledged, failure) -> {
-            if (failure != null && !stopped) {
+        publisher.publish(subject, body, acknowledged -> {
+            if (!acknowledged && !stopped) {
                 failures.incrementAndGet();
             } else if (!workload.equals("deliver") && !workload.equals("mesh")) {
                 record(dueNanos);

@@ -1,4 +1,4 @@
-package io.peerlink.benchmarks.nats;
+package io.peerlink.benchmarks.comparison;
 
 import java.util.List;
 import java.util.Locale;
@@ -25,6 +25,8 @@ enum Row {
     /** Unconfirmed messages are never trimmed, but every pass over the history examines their conversations. */
     SCATTER("Scatter to 2,000 offline peers, trimming", "/s", Load.rate("scatter"));
 
+    private static final int COLD_SECONDS = 15;
+
     final String title;
     final String unit;
 
@@ -45,6 +47,18 @@ enum Row {
     /** Returns true if the row needs a cluster that keeps its history for only {@link Contender#SHORT_HISTORY_SECONDS}. */
     boolean trims() {
         return compareTo(FAILOVER) > 0;
+    }
+
+    /** The mesh needs longer, because its generator has much code to compile, and trimming starts only after the retention. */
+    int warmUpSeconds(int usual) {
+        if (this == COLD) {
+            return 0;
+        }
+        return load().workload().equals("mesh") ? usual + Contender.SHORT_HISTORY_SECONDS : usual;
+    }
+
+    int seconds(int usual) {
+        return this == COLD ? COLD_SECONDS : usual;
     }
 
     boolean higherIsBetter() {

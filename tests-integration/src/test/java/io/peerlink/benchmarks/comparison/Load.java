@@ -1,4 +1,6 @@
-package io.peerlink.benchmarks.nats;
+package io.peerlink.benchmarks.comparison;
+
+import java.util.stream.Stream;
 
 import com.google.gson.JsonObject;
 import java.util.List;
@@ -11,6 +13,16 @@ import java.util.List;
 record Load(String workload, List<String> options, String figure) {
     static Load rate(String workload, String... options) {
         return new Load(workload, List.of(options), "rate");
+    }
+
+    /** Returns this load with one more option. */
+    Load with(String option) {
+        return new Load(workload, Stream.concat(options.stream(), Stream.of(option)).toList(), figure);
+    }
+
+    /** Returns true if the figure is a rate, and each sender keeps many messages in flight. */
+    boolean isPipelined() {
+        return figure.equals("rate") && !options.contains("--in-flight");
     }
 
     /** The figure in the report: a rate per second, or a time in milliseconds. */

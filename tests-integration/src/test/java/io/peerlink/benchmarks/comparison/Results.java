@@ -1,4 +1,8 @@
-package io.peerlink.benchmarks.nats;
+package io.peerlink.benchmarks.comparison;
+
+import java.util.stream.Collectors;
+import java.util.Comparator;
+import java.util.Optional;
 
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -12,16 +16,19 @@ import java.util.Set;
 /** The figures of all rounds. Ratios compare the first contender with each other one. */
 final class Results {
     private final List<String> contenders;
-    private final Map<Row, Map<String, List<Double>>> figures = new EnumMap<>(Row.class);
+    private final Map<Row, Map<String, List<Sample>>> figures = new EnumMap<>(Row.class);
+
+    /** A figure, and the {@linkplain Contender#modes mode} that produced it. */
+    record Sample(String mode, double figure) {}
 
     Results(List<String> contenders) {
         this.contenders = List.copyOf(contenders);
     }
 
-    void add(Row row, String contender, double figure) {
+    void add(Row row, String contender, Sample sample) {
         figures.computeIfAbsent(row, any -> new HashMap<>())
                 .computeIfAbsent(contender, any -> new ArrayList<>())
-                .add(figure);
+                .add(sample);
     }
 
     List<String> contenders() {
@@ -32,17 +39,22 @@ final class Results {
         return figures.keySet();
     }
 
-    /** Returns the median of all rounds, or empty if the contender cannot run the row. */
+    /** Returns the median of all rounds in the contender's best mode, or empty if the contender cannot run the row. */
     OptionalDouble median(Row row, String contender) {
-        List<Double> sorted = of(row, contender).stream().sorted().toList();
-        int count = sorted.size();
-        return count == 0
-                ? OptionalDouble.empty()
-                : OptionalDouble.of((sorted.get((count - 1) / 2) + sorted.get(count / 2)) / 2);
+        return best(row, contender).stream().mapToDouble(Sample::figure).findAny();
     }
 
-    private List<Double> of(Row row, String contender) {
-        return figures.getOrDefault(row, Map.of()).getOrDefault(contender, List.of());
+    private Optional<Sample> best(Row row, String contender) {
+        Map<String, List<Double>> byMode = figures.getOrDefault(row, Map.of()).getOrDefault(contender, List.of()).stream()
+                .collect(Collectors.groupingBy(Sample::mode, Collectors.mapping(Sample::figure, Collectors.toList())));
+        return byMode.entrySet().stream()
+                .map(mode -> new Sample(mode.getKey(), median(mode.getValue())))
+                .max(Comparator.comparingDouble(sample -> row.higherIsBetter() ? sample.figure() : -sample.figure()));
+    }
+
+    static double median(List<Double> figures) {
+        List<Double> sorted = figures.stream().sorted().toList();
+        return (sorted.get((sorted.size() - 1) / 2) + sorted.get(sorted.size() / 2)) / 2;
     }
 
     /** A Markdown table of the medians, and of the first contender's median divided by each other one. */
@@ -56,12 +68,12 @@ final class Results {
             table.append("| ")
                     .append(row.title)
                     .append(" | ")
-                    .append(text(row, own))
+                    .append(text(row, contenders.get(0)))
                     .append(" |");
             for (String other : others) {
                 OptionalDouble theirs = median(row, other);
                 table.append(" ")
-                        .append(text(row, theirs))
+                        .append(text(row, other))
                         .append(" | ")
                         .append(ratio(row, own, theirs))
                         .append(" |");
@@ -71,8 +83,10 @@ final class Results {
         return table.toString();
     }
 
-    private static String text(Row row, OptionalDouble median) {
-        return median.isPresent() ? row.format(median.getAsDouble()) : "none";
+    private String text(Row row, String contender) {
+        return best(row, contender)
+                .map(best -> row.format(best.figure()) + (best.mode().isEmpty() ? "" : ", " + best.mode()))
+                .orElse("none");
     }
 
     /** Formats the ratio, in bold if the first contender is worse. */
