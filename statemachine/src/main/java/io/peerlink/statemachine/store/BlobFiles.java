@@ -1,5 +1,7 @@
 package io.peerlink.statemachine.store;
 
+import java.util.concurrent.atomic.AtomicLong;
+
 import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.MutableColumnFamilyOptions;
 import org.rocksdb.RocksDB;
@@ -22,6 +24,9 @@ final class BlobFiles {
     private static final long GARBAGE_BYTES_MIN = 4 << 20;
     private static final double GARBAGE_SHARE_MAX = 0.25;
 
+    /** A flush writes blob files if the large rows between the last two checkpoints had this size. They then fill several memtables. */
+    static final long AT_FLUSH_BYTES_MIN = 32 << 20;
+
     private final RocksDB db;
     private final ColumnFamilyHandle family;
 
@@ -29,22 +34,48 @@ final class BlobFiles {
     private double collectedShare;
 
     private boolean collectingAll;
+    private boolean atFlush;
+
+    /** The size of the large rows since the last checkpoint. */
+    private final AtomicLong largeBytes = new AtomicLong();
 
     BlobFiles(RocksDB db, ColumnFamilyHandle family) {
         this.db = db;
         this.family = family;
     }
 
-    /** Makes later compactions write blob files. Flushes write none, because every checkpoint would add a small one. */
-    void enable() throws RocksDBException {
+    /** Makes later compactions write blob files. */
+    synchronized void enable() throws RocksDBException {
         db.setOptions(
                 family,
                 MutableColumnFamilyOptions.builder()
                         .setEnableBlobFiles(true)
                         .setMinBlobSize(ROW_BYTES_MIN)
                         .setBlobFileSize(FILE_BYTES)
-                        .setBlobFileStartingLevel(1)
+                        .setBlobFileStartingLevel(atFlush ? 0 : 1)
                         .build());
+    }
+
+    void onWritten(Change[] rows) {
+        long bytes = 0;
+        for (Change row : rows) {
+            bytes += row.length() >= ROW_BYTES_MIN ? row.length() : 0;
+        }
+        largeBytes.addAndGet(bytes);
+    }
+
+    /**
+     * Decides whether flushes write blob files until the next checkpoint. That saves one copy of each large row. With few such rows,
+     * however, every checkpoint would add a small file.
+     */
+    synchronized void onCheckpoint() throws RocksDBException {
+        boolean many = largeBytes.getAndSet(0) >= AT_FLUSH_BYTES_MIN;
+        if (many != atFlush) {
+            db.setOptions(
+                    family,
+                    MutableColumnFamilyOptions.builder().setBlobFileStartingLevel(many ? 0 : 1).build());
+            atFlush = many;
+        }
     }
 
     /** Returns the size of the live blob files, including their garbage. */

@@ -190,6 +190,7 @@ public final class RocksStore implements AutoCloseable {
                 try (org.rocksdb.Checkpoint checkpoint = org.rocksdb.Checkpoint.create(db)) {
                     checkpoint.createCheckpoint(directory.toString());
                 }
+                bodies.onCheckpoint();
             });
         } finally {
             open.readLock().unlock();
@@ -397,6 +398,10 @@ public final class RocksStore implements AutoCloseable {
         // time.
         db.setPerfLevel(PerfLevel.DISABLE);
         changes.forEach((family, rows) -> writes.merge(family, TableWrites.of(rows), TableWrites::plus));
+        Change[] messages = changes.get(ColumnFamily.MESSAGES);
+        if (messages != null) {
+            bodies.onWritten(messages);
+        }
         run("write", () -> {
             for (ColumnFamily family : changes.keySet()) {
                 if (!families.containsKey(family)) {

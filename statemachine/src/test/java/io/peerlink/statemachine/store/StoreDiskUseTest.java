@@ -1,5 +1,7 @@
 package io.peerlink.statemachine.store;
 
+import java.util.List;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -82,6 +84,60 @@ final class StoreDiskUseTest {
             assertThat(IntStream.range(0, ROWS).filter(i -> ROW.equals(rows.get(TABLE, key(i)))))
                     .containsExactlyElementsOf(IntStream.range(0, 10).boxed().toList());
         }
+    }
+
+    @Test
+    void flushesWriteBlobFilesOnlyWhileLargeRowsAreFrequent() {
+        Path live = directory.resolve("live");
+        try (RocksStore store = RocksStore.open(live)) {
+            store.enableBlobFiles();
+            writeEnoughForBlobsAtFlush(store);
+            assertThat(filesAfterFlush(store, "during the load")).singleElement().asString().endsWith(".blob");
+            assertThat(filesAfterFlush(store, "after the load")).singleElement().asString().endsWith(".sst");
+        }
+    }
+
+    @Test
+    void flushesWriteNoBlobFilesBeforeTheClusterFormatAllowsThem() {
+        try (RocksStore store = RocksStore.open(directory.resolve("live"))) {
+            writeEnoughForBlobsAtFlush(store);
+            assertThat(filesAfterFlush(store, "during the load")).singleElement().asString().endsWith(".sst");
+        }
+    }
+
+    @Test
+    void aPurgeRemovesADeletedRowFromTheBlobFileOfAFlush() {
+        try (RocksStore store = RocksStore.open(directory.resolve("live"))) {
+            store.enableBlobFiles();
+            writeEnoughForBlobsAtFlush(store);
+            commit(store, rows -> rows.put(TABLE, KeyCodec.name("neighbour"), ROW));
+            assertThat(filesAfterFlush(store, "a secret")).singleElement().asString().endsWith(".blob");
+            commit(store, rows -> rows.delete(TABLE, KeyCodec.name("marked")));
+
+            await().until(() -> store.purge(1, Long.MAX_VALUE));
+
+            store.copyTo(directory.resolve("copy"));
+            assertThat(FileSearch.namesWith(directory.resolve("copy"), "a secret")).isEmpty();
+            try (ReadSnapshot rows = store.snapshot()) {
+                assertThat(rows.get(TABLE, KeyCodec.name("neighbour"))).isEqualTo(ROW);
+            }
+        }
+    }
+
+    /** Overwrites one row, so that the tables stay small. */
+    private void writeEnoughForBlobsAtFlush(RocksStore store) {
+        for (long bytes = 0; bytes <= BlobFiles.AT_FLUSH_BYTES_MIN; bytes += ROW.getValue().size()) {
+            commit(store, rows -> rows.put(TABLE, key(0), ROW));
+        }
+        checkpoint(store);
+    }
+
+    /** Stores a large row with this text, takes a checkpoint, and returns the files that hold the text. */
+    private List<String> filesAfterFlush(RocksStore store, String text) {
+        BytesValue row = BytesValue.of(ByteString.copyFromUtf8(text).concat(ROW.getValue()));
+        commit(store, rows -> rows.put(TABLE, KeyCodec.name("marked"), row));
+        checkpoint(store);
+        return FileSearch.namesWith(directory.resolve("live"), text);
     }
 
     /** The MANIFEST names the first and last key of every flushed file, so long keys fill it with few flushes. */
