@@ -20,6 +20,7 @@ public final class OutgoingMessage {
     public static final String TEXT = "text/plain; charset=utf-8";
 
     private static final int NAME_LENGTH_MAX = 64;
+    private static final byte[] NO_BODY = {};
     private static final int KEY_LENGTH_MAX = 255;
     private static final int ORDER_KEY_BYTES_MAX = 128;
     private static final int CONTENT_TYPE_LENGTH_MAX = 127;
@@ -266,6 +267,10 @@ public final class OutgoingMessage {
         return contentType;
     }
 
+    OutgoingMessage withoutBody() {
+        return new OutgoingMessage(to, NO_BODY, contentType, ttl, sealed, metadata, receipts, idempotencyKey, orderKey);
+    }
+
     private static String fold(String name) {
         return name.toLowerCase(Locale.ROOT);
     }
@@ -278,16 +283,19 @@ public final class OutgoingMessage {
 
     @Override
     public boolean equals(Object other) {
-        return other instanceof OutgoingMessage that
-                && to.equals(that.to)
+        return other instanceof OutgoingMessage that && hasEnvelopeOf(that) && Arrays.equals(body, that.body);
+    }
+
+    /** Returns true if the messages differ at most in their bodies. */
+    boolean hasEnvelopeOf(OutgoingMessage that) {
+        return to.equals(that.to)
                 && contentType.equals(that.contentType)
                 && ttl.equals(that.ttl)
                 && sealed == that.sealed
                 && orderKey.equals(that.orderKey)
                 && receipts == that.receipts
                 && idempotencyKey.equals(that.idempotencyKey)
-                && metadata.equals(that.metadata)
-                && Arrays.equals(body, that.body);
+                && metadata.equals(that.metadata);
     }
 
     @Override

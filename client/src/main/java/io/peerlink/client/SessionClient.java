@@ -1,5 +1,7 @@
 package io.peerlink.client;
 
+import org.jspecify.annotations.Nullable;
+
 import com.google.protobuf.UnsafeByteOperations;
 import io.peerlink.client.encryption.Opener;
 import io.peerlink.client.identity.Identity;
@@ -51,6 +53,7 @@ final class SessionClient implements PeerLinkClient {
     private final ConversationNames names;
     private final RequestReply requests;
     private final Chat chat;
+    private final SendEnvelopes envelopes = new SendEnvelopes();
 
     /**
      * The components of a client.
@@ -296,7 +299,7 @@ final class SessionClient implements PeerLinkClient {
     CompletableFuture<SendReceipt> submit(OutgoingMessage message, boolean direct, long deadlineNanos, boolean reply) {
         return validate(message)
                 .map(CompletableFuture::<SendReceipt>failedFuture)
-                .orElseGet(() -> enqueue(message, Send.newBuilder(), direct, deadlineNanos, reply)
+                .orElseGet(() -> enqueue(message, null, direct, deadlineNanos, reply)
                         .future());
     }
 
@@ -305,7 +308,7 @@ final class SessionClient implements PeerLinkClient {
                 .map(CompletableFuture::<Schedule>failedFuture)
                 .orElseGet(() -> enqueue(
                                 message,
-                                Send.newBuilder().setSchedule(due),
+                                due,
                                 false,
                                 parts.session().requestDeadline(),
                                 false)
@@ -326,14 +329,16 @@ final class SessionClient implements PeerLinkClient {
     }
 
     private PendingRequest.Sending enqueue(
-            OutgoingMessage message, Send.Builder send, boolean direct, long deadlineNanos, boolean reply) {
-        send.setTo(message.to())
-                .setContentType(message.wireContentType())
-                .setNoReceipts(!message.wantsReceipts())
-                .setOrderKey(message.orderKey().orElse(""))
-                .setIdempotencyKey(message.idempotencyKey().orElse(""));
-        message.ttl().ifPresent(ttl -> send.setTtlMs(Math.max(1, ttl.toMillis())));
+            OutgoingMessage message,
+            io.peerlink.protocol.v1.@Nullable Schedule due,
+            boolean direct,
+            long deadlineNanos,
+            boolean reply) {
         if (message.isSealed()) {
+            Send.Builder send = SendEnvelopes.withoutMetadata(message);
+            if (due != null) {
+                send.setSchedule(due);
+            }
             if (reply) {
                 send.setInReplyTo(message.metadata().inReplyTo());
             }
@@ -342,10 +347,12 @@ final class SessionClient implements PeerLinkClient {
             sealed().seal(message, sealed);
             return sealed;
         }
-        send.addAllHeaders(message.metadata().headers())
-                .setInReplyTo(message.metadata().inReplyTo());
+        Send send = envelopes.of(message);
         PendingRequest.Sending sending = new PendingRequest.Sending(
-                send.build(), UnsafeByteOperations.unsafeWrap(message.sharedBody()), deadlineNanos, direct);
+                due == null ? send : send.toBuilder().setSchedule(due).build(),
+                UnsafeByteOperations.unsafeWrap(message.sharedBody()),
+                deadlineNanos,
+                direct);
         submit(sending.awaitingLateOutcome(reply));
         return sending;
     }

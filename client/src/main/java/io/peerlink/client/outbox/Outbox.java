@@ -283,12 +283,14 @@ public final class Outbox {
     }
 
     private void complete(List<PendingRequest> settled, OutcomeRun run, int skip, @Nullable PeerLinkException refusal) {
+        int direct = 0;
         for (int i = 0; i < settled.size(); i++) {
             if (settled.get(i).isDirect()) {
+                direct++;
                 completeOne(settled.get(i), run, skip + i, refusal);
             }
         }
-        if (settled.stream().allMatch(PendingRequest::isDirect)) {
+        if (direct == settled.size()) {
             return;
         }
         beginCompleting(settled.size());

@@ -154,7 +154,7 @@ public abstract sealed class PendingRequest {
         private final CompletableFuture<SendReceipt> future = new CompletableFuture<>();
         private final @Nullable CompletableFuture<AcceptedSchedule> scheduled;
         private final Send send;
-        private final int size;
+        private final int bytes;
         private final boolean direct;
         private volatile @Nullable ByteString body;
         private volatile boolean withheld;
@@ -174,7 +174,7 @@ public abstract sealed class PendingRequest {
             super(deadlineNanos);
             this.send = send;
             this.scheduled = send.hasSchedule() ? new CompletableFuture<>() : null;
-            this.size = size;
+            this.bytes = OVERHEAD_BYTES + size + (hasMetadata() ? send.getSerializedSize() : 0);
             this.direct = direct;
         }
 
@@ -228,19 +228,19 @@ public abstract sealed class PendingRequest {
                 frame.addRequestsBuilder();
                 return;
             }
-            ByteString bytes = Objects.requireNonNull(body, "not ready");
+            ByteString ready = Objects.requireNonNull(body, "not ready");
             if (before instanceof Sending previous && previous.send.equals(send) && !hasKey()) {
                 frame.getRequestsBuilder(frame.getRequestsCount() - 1)
                         .getSendBuilder()
-                        .addBodies(bytes);
+                        .addBodies(ready);
             } else {
-                frame.addRequestsBuilder().setSend(send).getSendBuilder().addBodies(bytes);
+                frame.addRequestsBuilder().setSend(send).getSendBuilder().addBodies(ready);
             }
         }
 
         @Override
         public int bytes() {
-            return super.bytes() + size + (hasMetadata() ? send.getSerializedSize() : 0);
+            return bytes;
         }
 
         public CompletableFuture<SendReceipt> future() {
