@@ -53,7 +53,6 @@
         <exclude>org.jline</exclude>
         <exclude>me.tongfei</exclude>
         <exclude>org.knowm.xchart</exclude>
-        <exclude>de.erichseifert.vectorgraphics2d</exclude>
         <exclude>org.bouncycastle</exclude>
         <exclude>io.modelcontextprotocol.sdk</exclude>
         <exclude>io.projectreactor</exclude>
@@ -72,7 +71,6 @@
         <include>org.jline</include>
         <include>me.tongfei</include>
         <include>org.knowm.xchart</include>
-        <include>de.erichseifert.vectorgraphics2d</include>
         <include>org.bouncycastle</include>
       </includes>
     </dependencySet>

@@ -41,7 +41,6 @@
         </includes>
         <!-- Only the command line has these libraries. -->
         <excludes>
-          <exclude>*GPL-*</exclude>
           <exclude>*-jline.txt</exclude>
           <exclude>*-mcp.txt</exclude>
           <exclude>*-progressbar.txt</exclude>

@@ -40,9 +40,7 @@ final class BillOfMaterialsIT {
             "CC0-1.0",
             "MIT-0",
             // The text of MIT under another name.
-            "Bouncy Castle Licence",
-            // VectorGraphics2D, unmodified and replaceable in lib.
-            "GNU Library or Lesser General Public License (LGPL)");
+            "Bouncy Castle Licence");
 
     private static final Pattern LINK = Pattern.compile("]\\(([^)]+)\\)");
 

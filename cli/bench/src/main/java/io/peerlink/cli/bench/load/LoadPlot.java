@@ -1,31 +1,25 @@
 package io.peerlink.cli.bench.load;
 
+import io.peerlink.cli.bench.load.LineChart.Point;
 import io.peerlink.cli.error.CliException;
 import io.peerlink.cli.error.ExitCode;
-import java.awt.Graphics2D;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import org.HdrHistogram.Histogram;
 import org.HdrHistogram.HistogramIterationValue;
-import org.knowm.xchart.ChartEncoder;
-import org.knowm.xchart.XYChart;
-import org.knowm.xchart.XYChartBuilder;
-import org.knowm.xchart.internal.chartpart.IChart;
-import org.knowm.xchart.style.markers.SeriesMarkers;
 
 /** Plots a load run: latency by percentile, in the style of HdrHistogram's plotter, and throughput per second. */
 public final class LoadPlot {
     private static final Set<String> FORMATS = Set.of("svg", "png");
-    private static final int WIDTH = 900;
-    private static final int HEIGHT = 420;
     private static final int STEPS_PER_HALF = 5;
 
     private final Path file;
@@ -57,87 +51,36 @@ public final class LoadPlot {
     public record Picture(String bench, Map<String, Histogram> micros, String counted, List<Long> perSecond) {}
 
     public void write(Picture picture) throws IOException {
-        IChart both = new Stacked(List.of(latency(picture), rate(picture)));
+        List<LineChart> charts = List.of(latency(picture), rate(picture));
+        if (format.equals("svg")) {
+            Files.writeString(file, SvgCharts.of(charts));
+            return;
+        }
         try (OutputStream out = new BufferedOutputStream(Files.newOutputStream(file))) {
-            ChartEncoder.saveChart(both, out, format);
+            PngCharts.write(charts, out);
         }
     }
 
-    private static XYChart latency(Picture picture) {
-        XYChart chart = chart("Latency, bench " + picture.bench(), "percentile", "ms");
-        chart.getStyler().setXAxisLogarithmic(true);
-        chart.setCustomXAxisTickLabelsFormatter(LoadPlot::percentile);
-        picture.micros().forEach((name, micros) -> add(chart, name, micros));
-        return chart;
-    }
-
-    /** Labels the axis, whose value is 1 / (1 - quantile). Each additional nine therefore has the same width. */
-    private static String percentile(double oneIn) {
-        return String.format(Locale.ROOT, "%.6f", 100 - 100 / oneIn).replaceAll("\\.?0+$", "") + " %";
-    }
-
-    private static void add(XYChart chart, String name, Histogram micros) {
-        List<Double> oneIn = new ArrayList<>();
-        List<Double> millis = new ArrayList<>();
-        for (HistogramIterationValue step : micros.percentiles(STEPS_PER_HALF)) {
-            if (step.getPercentileLevelIteratedTo() < 100) {
-                oneIn.add(100 / (100 - step.getPercentileLevelIteratedTo()));
-                millis.add(step.getValueIteratedTo() / 1e3);
+    private static LineChart latency(Picture picture) {
+        Map<String, List<Point>> lines = new LinkedHashMap<>();
+        picture.micros().forEach((name, micros) -> {
+            for (HistogramIterationValue step : micros.percentiles(STEPS_PER_HALF)) {
+                double percentile = step.getPercentileLevelIteratedTo();
+                if (percentile < 100) {
+                    lines.computeIfAbsent(name, any -> new ArrayList<>())
+                            .add(new Point(100 / (100 - percentile), step.getValueIteratedTo() / 1e3));
+                }
             }
-        }
-        if (!oneIn.isEmpty()) {
-            chart.addSeries(name, oneIn, millis).setMarker(SeriesMarkers.NONE);
-        }
+        });
+        return new LineChart("Latency, bench " + picture.bench(), "percentile", "ms", true, lines);
     }
 
-    private static XYChart rate(Picture picture) {
-        XYChart chart = chart("In each second", "s", picture.counted());
-        List<Long> counts = picture.perSecond();
-        List<Integer> seconds = new ArrayList<>();
-        for (int i = 0; i < counts.size(); i++) {
-            seconds.add(i + 1);
+    private static LineChart rate(Picture picture) {
+        List<Point> points = new ArrayList<>();
+        for (long count : picture.perSecond()) {
+            points.add(new Point(points.size() + 1, (double) count));
         }
-        chart.addSeries("rate", seconds, counts).setMarker(SeriesMarkers.NONE);
-        chart.getStyler().setYAxisMin(0.0);
-        chart.getStyler().setLegendVisible(false);
-        return chart;
-    }
-
-    private static XYChart chart(String title, String x, String y) {
-        XYChart chart = new XYChartBuilder()
-                .width(WIDTH)
-                .height(HEIGHT)
-                .title(title)
-                .xAxisTitle(x)
-                .yAxisTitle(y)
-                .build();
-        chart.getStyler().setChartBackgroundColor(java.awt.Color.WHITE);
-        return chart;
-    }
-
-    /** Equally sized charts, stacked vertically. */
-    private record Stacked(List<XYChart> charts) implements IChart {
-        @Override
-        public void paint(Graphics2D graphics, int width, int height) {
-            for (XYChart chart : charts) {
-                chart.paint(graphics, width, height / charts.size());
-                graphics.translate(0, height / charts.size());
-            }
-        }
-
-        @Override
-        public int getWidth() {
-            return WIDTH;
-        }
-
-        @Override
-        public int getHeight() {
-            return HEIGHT * charts.size();
-        }
-
-        @Override
-        public String getTitle() {
-            return charts.get(0).getTitle();
-        }
+        return new LineChart(
+                "In each second", "s", picture.counted(), false, points.isEmpty() ? Map.of() : Map.of("rate", points));
     }
 }

@@ -208,8 +208,7 @@ final class LoadReportTest {
         LoadReport report = report(Workload.Shape.DELIVER, 1_000, 1_500, 0);
         Path svg = directory.resolve("load.svg");
         new LoadPlot(svg).write(report.picture());
-        // Text is drawn as shapes, so that it looks the same everywhere.
-        assertThat(Files.readString(svg)).contains("<svg", "height=\"840px\"", "<path");
+        assertThat(Files.readString(svg)).contains("<svg", "height=\"840px\"", "<path", ">Latency, bench deliver<");
         Path png = directory.resolve("load.PNG");
         new LoadPlot(png).write(report.picture());
         assertThat(ImageIO.read(png.toFile()).getHeight()).isEqualTo(840);
