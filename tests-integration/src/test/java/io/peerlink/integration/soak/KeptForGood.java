@@ -2,6 +2,7 @@ package io.peerlink.integration.soak;
 
 import static io.peerlink.integration.soak.load.Census.Item.DIRECT_CONVERSATION;
 import static io.peerlink.integration.soak.load.Census.Item.GROUP;
+import static io.peerlink.integration.soak.load.Census.Item.MANAGED_GROUP;
 import static io.peerlink.integration.soak.load.Census.Item.MEMBERSHIP;
 import static io.peerlink.integration.soak.load.Census.Item.PEER;
 import static io.peerlink.integration.soak.load.Census.Item.QUEUE;
@@ -35,6 +36,8 @@ final class KeptForGood {
                     1),
             QUEUE,
             Map.of(ColumnFamily.QUEUES, 1),
+            MANAGED_GROUP,
+            Map.of(ColumnFamily.FEED, 1),
             MEMBERSHIP,
             Map.of(
                     ColumnFamily.FORMER_MEMBERS, 1,

@@ -14,6 +14,8 @@ public final class Census {
         GROUP,
         /** What a queue has in addition to its group. */
         QUEUE,
+        /** What a managed group has in addition to its group. */
+        MANAGED_GROUP,
         /** One peer's participation in one group or queue. */
         MEMBERSHIP,
         DIRECT_CONVERSATION
@@ -30,6 +32,11 @@ public final class Census {
         for (Actor member : members) {
             add(Item.MEMBERSHIP, group + " " + member.name());
         }
+    }
+
+    void addManagedGroup(String group, Actor... members) {
+        add(Item.MANAGED_GROUP, group);
+        addMembers(group, members);
     }
 
     public Map<Item, Long> counts() {

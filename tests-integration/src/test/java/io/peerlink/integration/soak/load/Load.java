@@ -58,6 +58,7 @@ public final class Load implements Closeable {
                 round -> new UserScenario(residents, round).run(),
                 round -> new ServiceScenario(residents, round, endpoint.url()).run(),
                 round -> new QueueScenario(residents, round).run(),
+                round -> new TicketScenario(residents, round).run(),
                 vanishing::run);
         Future<?> unused = timer.scheduleWithFixedDelay(
                 () -> {

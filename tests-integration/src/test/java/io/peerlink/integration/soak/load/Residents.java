@@ -3,7 +3,11 @@ package io.peerlink.integration.soak.load;
 import com.google.gson.JsonObject;
 import io.peerlink.cli.local.LocalCluster;
 import io.peerlink.cli.local.LocalRouter;
+import io.peerlink.client.BackEnd;
 import io.peerlink.client.ClientBuilder;
+import io.peerlink.client.FollowEvent;
+import io.peerlink.client.FollowStore;
+import io.peerlink.client.Follower;
 import io.peerlink.client.Job;
 import io.peerlink.client.PeerLinkClient;
 import io.peerlink.client.Worker;
@@ -13,8 +17,9 @@ import java.io.Closeable;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 
-/** The peers, the group, the queue and the webhooks that exist for the whole run. They keep their inboxes empty. */
+/** The peers, the group, the queue, the webhooks and the follower that exist for the whole run. They keep their inboxes empty. */
 final class Residents implements Closeable {
     static final String ISSUER = "issuers/shop";
     /** A managed group through which the users pass. */
@@ -34,6 +39,11 @@ final class Residents implements Closeable {
     private final Actor roamer;
     private final PeerLinkClient session;
     private final Worker worker;
+    private final PeerLinkClient backEndSession;
+    private final Follower follower;
+
+    /** The text of the last event of each managed group that exists. */
+    private final Map<String, String> followed = new ConcurrentHashMap<>();
 
     Residents(LocalCluster cluster, TestIssuer issuer, String webhookUrl, Census census) {
         this.cluster = cluster;
@@ -44,7 +54,7 @@ final class Residents implements Closeable {
         backEnd.put(ISSUER + "/webhook", Map.of("url", webhookUrl, "mode", "notify", "after", "1s"));
         agent = logIn("agent", 1);
         backEnd.put(ISSUER + "/groups/" + LOBBY, Map.of("members", List.of(agent.name())));
-        census.addMembers(LOBBY, backEnd, agent);
+        census.addManagedGroup(LOBBY, backEnd, agent);
         hooked = register("hooked", 2);
         hooked.put("me/webhook", Map.of("url", webhookUrl));
         roamer = register("roamer", 2);
@@ -56,6 +66,26 @@ final class Residents implements Closeable {
         session = connect(working);
         session.subscribe(message -> {});
         worker = session.queue(WORK).work(Residents::handle);
+        backEndSession = connect(backEnd.at(router(3)));
+        follower = backEndCalls().follow(FollowStore.inMemory(), this::onEvent);
+    }
+
+    private void onEvent(FollowEvent event) {
+        if (event instanceof FollowEvent.Message sent) {
+            followed.put(sent.group(), sent.message().text());
+        } else if (event instanceof FollowEvent.Changed changed) {
+            followed.put(changed.group(), changed.message().text());
+        } else if (event instanceof FollowEvent.Deleted deleted) {
+            followed.remove(deleted.group());
+        }
+    }
+
+    String lastFollowedText(String group) {
+        return followed.getOrDefault(group, "");
+    }
+
+    BackEnd backEndCalls() {
+        return backEndSession.backEnd("shop");
     }
 
     private static void handle(Job job) {
@@ -78,7 +108,7 @@ final class Residents implements Closeable {
         return hooked;
     }
 
-    /** The peer of the clients that vanish. */
+    /** The peer used by clients that disappear without closing. */
     Actor roamer() {
         return roamer;
     }
@@ -118,6 +148,8 @@ final class Residents implements Closeable {
 
     @Override
     public void close() {
+        follower.close();
+        backEndSession.close();
         worker.close();
         session.close();
     }

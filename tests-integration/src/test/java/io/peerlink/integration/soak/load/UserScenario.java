@@ -29,7 +29,7 @@ final class UserScenario {
             backEnd.put(
                     Residents.ISSUER + "/groups/" + order,
                     Map.of("members", List.of(user.name(), agent.name()), "title", "Order", "retention", "15s"));
-            residents.census().addMembers(order, backEnd, user, agent);
+            residents.census().addManagedGroup(order, backEnd, user, agent);
             try (PeerLinkClient session = residents.connect(user)) {
                 session.subscribe(message -> {});
                 session.chat().watch(List.of(agent.name()), new ChatListener() {});
