@@ -1,7 +1,5 @@
 package io.peerlink.benchmarks.comparison;
 
-import java.util.function.BiConsumer;
-
 import com.google.gson.JsonObject;
 import io.peerlink.benchmarks.contention.Bench;
 import java.io.IOException;
@@ -16,6 +14,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -171,7 +170,8 @@ public final class BesideNats implements Callable<Integer> {
                 default -> {
                     if (contender.supports(row.load())) {
                         for (var mode : contender.modes(row.load()).entrySet()) {
-                            double figure = run(contender, mode.getValue(), row.warmUpSeconds(warmUp), row.seconds(seconds));
+                            double figure =
+                                    run(contender, mode.getValue(), row.warmUpSeconds(warmUp), row.seconds(seconds));
                             result.accept(row, new Results.Sample(mode.getKey(), figure));
                         }
                     }

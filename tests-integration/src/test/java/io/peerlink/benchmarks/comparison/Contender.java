@@ -1,9 +1,8 @@
 package io.peerlink.benchmarks.comparison;
 
-import java.util.Map;
-
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Map;
 
 /** A cluster of three servers on loopback that the comparison measures. Not thread-safe. */
 interface Contender extends AutoCloseable {

@@ -1,16 +1,15 @@
 package io.peerlink.benchmarks.comparison;
 
-import java.util.function.Consumer;
-import java.time.Duration;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
-import java.util.Queue;
-import java.nio.charset.StandardCharsets;
-
 import io.nats.client.Connection;
 import io.nats.client.Message;
 import io.nats.client.api.StreamConfiguration;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.Consumer;
 
 /**
  * Publishes with the fast-ingest protocol of NATS (ADR-50), which its Java client lacks. All messages form one batch. The server
@@ -57,7 +56,8 @@ final class FastIngest implements Publisher {
         unacknowledged.add(onOutcome);
         published++;
         // The mode "fail" ends the batch at a gap, so an acknowledgement covers all earlier messages.
-        String reply = inbox + '.' + ACK_EVERY + ".fail." + published + '.' + (published == 1 ? START : APPEND) + ".$FI";
+        String reply =
+                inbox + '.' + ACK_EVERY + ".fail." + published + '.' + (published == 1 ? START : APPEND) + ".$FI";
         connection.publish(subject, reply, body);
     }
 

@@ -1,9 +1,8 @@
 package io.peerlink.benchmarks.comparison;
 
-import java.util.stream.Stream;
-
 import com.google.gson.JsonObject;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * A workload of {@code peerlink bench}. {@link NatsLoad} takes the same arguments.
@@ -17,7 +16,8 @@ record Load(String workload, List<String> options, String figure) {
 
     /** Returns this load with one more option. */
     Load with(String option) {
-        return new Load(workload, Stream.concat(options.stream(), Stream.of(option)).toList(), figure);
+        return new Load(
+                workload, Stream.concat(options.stream(), Stream.of(option)).toList(), figure);
     }
 
     /** Returns true if the figure is a rate, and each sender keeps many messages in flight. */

@@ -1,7 +1,5 @@
 package io.peerlink.benchmarks.comparison;
 
-import java.util.Map;
-import java.util.TreeMap;
 import static io.peerlink.testing.Timeouts.PATIENCE;
 
 import io.nats.client.Connection;
@@ -19,7 +17,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;

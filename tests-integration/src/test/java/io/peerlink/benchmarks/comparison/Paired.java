@@ -1,20 +1,19 @@
 package io.peerlink.benchmarks.comparison;
 
-import java.util.ArrayList;
-import java.util.concurrent.Callable;
-import java.util.stream.Collectors;
-import java.time.Duration;
-import java.nio.file.Files;
+import io.peerlink.cli.local.Polling;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
-import java.nio.file.Path;
-import io.peerlink.cli.local.Polling;
+import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
-
+import java.util.stream.Collectors;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -81,10 +80,16 @@ public final class Paired implements Callable<Integer> {
         for (int round = 1; round <= rounds; round++) {
             System.err.printf("round %d%n", round);
             for (boolean trims : List.of(false, true)) {
-                measure(rows.stream().filter(row -> row.trims() == trims).sorted().toList(), trims);
+                measure(
+                        rows.stream()
+                                .filter(row -> row.trims() == trims)
+                                .sorted()
+                                .toList(),
+                        trims);
             }
         }
-        System.out.println("| Load | Quantity | Candidate | Baseline | Ratio | Ratio in each round |\n|---|---|---|---|---|---|");
+        System.out.println(
+                "| Load | Quantity | Candidate | Baseline | Ratio | Ratio in each round |\n|---|---|---|---|---|---|");
         results.forEach((name, pairs) -> System.out.printf(
                 Locale.ROOT,
                 "| %s | %,.2f | %,.2f | %.2f | %s |%n",
@@ -92,7 +97,9 @@ public final class Paired implements Callable<Integer> {
                 Results.median(pairs.stream().map(Pair::candidate).toList()),
                 Results.median(pairs.stream().map(Pair::baseline).toList()),
                 Results.median(pairs.stream().map(Pair::ratio).toList()),
-                pairs.stream().map(pair -> String.format(Locale.ROOT, "%.2f", pair.ratio())).collect(Collectors.joining("; "))));
+                pairs.stream()
+                        .map(pair -> String.format(Locale.ROOT, "%.2f", pair.ratio()))
+                        .collect(Collectors.joining("; "))));
         return 0;
     }
 
@@ -116,7 +123,8 @@ public final class Paired implements Callable<Integer> {
         return new PeerLinkCluster(distribution.toAbsolutePath(), Files.createTempDirectory("peerlink-paired-"), trims);
     }
 
-    private void measure(Row row, PeerLinkCluster first, PeerLinkCluster second) throws IOException, InterruptedException {
+    private void measure(Row row, PeerLinkCluster first, PeerLinkCluster second)
+            throws IOException, InterruptedException {
         int before = row.warmUpSeconds(warmUp);
         int length = row.seconds(seconds);
         int generated = length + (row.higherIsBetter() ? (int) START_LIMIT.toSeconds() : OVERLAP_SECONDS);
@@ -133,13 +141,21 @@ public final class Paired implements Callable<Integer> {
             RunningLoad.Sample otherEnd = other.sample();
             Map<String, Double> others = other.figures(otherStart, otherEnd);
             own.figures(ownStart, ownEnd)
-                    .forEach((quantity, figure) -> add(row, quantity, new Pair(figure, Objects.requireNonNull(others.get(quantity)))));
+                    .forEach((quantity, figure) ->
+                            add(row, quantity, new Pair(figure, Objects.requireNonNull(others.get(quantity)))));
         }
     }
 
     private void add(Row row, String quantity, Pair pair) {
         System.err.printf(
-                Locale.ROOT, "  %-12s %-28s %,12.2f %,12.2f %6.2f%n", row, quantity, pair.candidate(), pair.baseline(), pair.ratio());
-        results.computeIfAbsent(row.title + " | " + quantity, any -> new ArrayList<>()).add(pair);
+                Locale.ROOT,
+                "  %-12s %-28s %,12.2f %,12.2f %6.2f%n",
+                row,
+                quantity,
+                pair.candidate(),
+                pair.baseline(),
+                pair.ratio());
+        results.computeIfAbsent(row.title + " | " + quantity, any -> new ArrayList<>())
+                .add(pair);
     }
 }

@@ -1,28 +1,29 @@
 package io.peerlink.benchmarks.comparison;
 
-import java.util.List;
-import io.peerlink.cli.local.LocalRouter;
-import java.io.UncheckedIOException;
 import static io.peerlink.testing.Timeouts.PATIENCE;
 
 import io.peerlink.benchmarks.contention.Bench;
 import io.peerlink.cli.local.LocalCluster;
+import io.peerlink.cli.local.LocalRouter;
 import io.peerlink.cli.local.Polling;
 import io.peerlink.client.OutgoingMessage;
 import io.peerlink.client.PeerLinkClient;
 import io.peerlink.client.identity.Identity;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.Socket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Three routers of a distribution, loaded by that distribution's own {@code peerlink bench} if it has the workload. */
 final class PeerLinkCluster implements Contender {
-    static final Path CHECKOUT = Path.of(System.getProperty("peerlink.checkout", ""), "bin/target/dist").toAbsolutePath();
+    static final Path CHECKOUT = Path.of(System.getProperty("peerlink.checkout", ""), "bin/target/dist")
+            .toAbsolutePath();
 
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 
@@ -43,7 +44,8 @@ final class PeerLinkCluster implements Contender {
 
     private static String help(Path distribution) {
         try {
-            Process help = new ProcessBuilder(distribution.resolve("bin/peerlink").toString(), "bench", "--help")
+            Process help = new ProcessBuilder(
+                            distribution.resolve("bin/peerlink").toString(), "bench", "--help")
                     .redirectErrorStream(true)
                     .start();
             return new String(help.getInputStream().readAllBytes(), StandardCharsets.UTF_8);

@@ -1,14 +1,13 @@
 package io.peerlink.benchmarks.comparison;
 
-import java.util.Arrays;
-import java.nio.file.Files;
-import java.util.HashMap;
 import java.io.IOException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.nio.file.Path;
-
-import java.nio.file.DirectoryStream;
 
 /**
  * What Linux has counted for some processes. The JIT compilers are left out, because their work does not depend on the messages.
@@ -39,7 +38,10 @@ record ProcessCounters(long cpuMicros, Map<Path, Long> switchesByThread, long wr
                         } else {
                             switches.put(
                                     thread,
-                                    sum(thread.resolve("status"), "voluntary_ctxt_switches:", "nonvoluntary_ctxt_switches:"));
+                                    sum(
+                                            thread.resolve("status"),
+                                            "voluntary_ctxt_switches:",
+                                            "nonvoluntary_ctxt_switches:"));
                         }
                     } catch (IOException e) {
                         if (Files.exists(thread)) {
@@ -68,7 +70,8 @@ record ProcessCounters(long cpuMicros, Map<Path, Long> switchesByThread, long wr
     private static long sum(Path file, String... names) throws IOException {
         return Files.readAllLines(file).stream()
                 .filter(line -> Arrays.stream(names).anyMatch(line::startsWith))
-                .mapToLong(line -> Long.parseLong(line.substring(line.indexOf(':') + 1).strip()))
+                .mapToLong(line ->
+                        Long.parseLong(line.substring(line.indexOf(':') + 1).strip()))
                 .sum();
     }
 }

@@ -1,8 +1,7 @@
 package io.peerlink.benchmarks.comparison;
 
-import java.util.function.Consumer;
-
 import io.nats.client.JetStream;
+import java.util.function.Consumer;
 
 /** Publishes to a JetStream stream, and reports each acknowledgement. Thread-safe. */
 @FunctionalInterface

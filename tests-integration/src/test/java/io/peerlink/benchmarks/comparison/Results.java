@@ -1,17 +1,16 @@
 package io.peerlink.benchmarks.comparison;
 
-import java.util.stream.Collectors;
-import java.util.Comparator;
-import java.util.Optional;
-
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /** The figures of all rounds. Ratios compare the first contender with each other one. */
 final class Results {
@@ -45,8 +44,10 @@ final class Results {
     }
 
     private Optional<Sample> best(Row row, String contender) {
-        Map<String, List<Double>> byMode = figures.getOrDefault(row, Map.of()).getOrDefault(contender, List.of()).stream()
-                .collect(Collectors.groupingBy(Sample::mode, Collectors.mapping(Sample::figure, Collectors.toList())));
+        Map<String, List<Double>> byMode =
+                figures.getOrDefault(row, Map.of()).getOrDefault(contender, List.of()).stream()
+                        .collect(Collectors.groupingBy(
+                                Sample::mode, Collectors.mapping(Sample::figure, Collectors.toList())));
         return byMode.entrySet().stream()
                 .map(mode -> new Sample(mode.getKey(), median(mode.getValue())))
                 .max(Comparator.comparingDouble(sample -> row.higherIsBetter() ? sample.figure() : -sample.figure()));

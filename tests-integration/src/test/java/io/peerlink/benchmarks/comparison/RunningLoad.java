@@ -1,12 +1,12 @@
 package io.peerlink.benchmarks.comparison;
 
 import io.peerlink.benchmarks.contention.Bench;
+import io.peerlink.cli.local.LocalRouter;
+import io.peerlink.integration.support.Scrape;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;
-import io.peerlink.cli.local.LocalRouter;
 import java.util.Map;
-import io.peerlink.integration.support.Scrape;
 
 /** A load generator that is running against one cluster, and the costs of its messages. Not thread-safe. */
 final class RunningLoad implements AutoCloseable {
@@ -39,7 +39,8 @@ final class RunningLoad implements AutoCloseable {
         return new Sample(
                 System.nanoTime(),
                 sent,
-                ProcessCounters.of(cluster.routers().stream().map(LocalRouter::pid).toList()),
+                ProcessCounters.of(
+                        cluster.routers().stream().map(LocalRouter::pid).toList()),
                 ProcessCounters.of(List.of(generator.pid())));
     }
 
@@ -51,10 +52,16 @@ final class RunningLoad implements AutoCloseable {
             figures.put("latency, ms", load.resultOf(Bench.figures(generator)));
         }
         figures.put("messages per second", messages * 1e9 / (after.nanos() - before.nanos()));
-        figures.put("routers' CPU time, µs", (after.routers().cpuMicros() - before.routers().cpuMicros()) / messages);
+        figures.put(
+                "routers' CPU time, µs",
+                (after.routers().cpuMicros() - before.routers().cpuMicros()) / messages);
         figures.put("routers' context switches", after.routers().switchesSince(before.routers()) / messages);
-        figures.put("routers' bytes written", (after.routers().writtenBytes() - before.routers().writtenBytes()) / messages);
-        figures.put("generator's CPU time, µs", (after.generator().cpuMicros() - before.generator().cpuMicros()) / messages);
+        figures.put(
+                "routers' bytes written",
+                (after.routers().writtenBytes() - before.routers().writtenBytes()) / messages);
+        figures.put(
+                "generator's CPU time, µs",
+                (after.generator().cpuMicros() - before.generator().cpuMicros()) / messages);
         return figures;
     }
 
@@ -66,7 +73,8 @@ final class RunningLoad implements AutoCloseable {
 
     private void requireAlive() {
         if (!generator.isAlive()) {
-            throw new IllegalStateException("the generator of " + load.workload() + " exited with status " + generator.exitValue());
+            throw new IllegalStateException(
+                    "the generator of " + load.workload() + " exited with status " + generator.exitValue());
         }
     }
 
