@@ -70,7 +70,7 @@ export class Signals {
   }
 
   /**
-   * Adds what timelines and conversation lists need to every selection. Returns true if the router has yet to acknowledge a selection.
+   * Subscribes to the signals that timelines and conversation lists need. Returns true if the router has yet to acknowledge a selection.
    * @param {boolean} typing
    */
   watchForLists(typing) {

@@ -157,7 +157,7 @@ export class Timeline {
     void this.loadNewest();
     this.#typing.sent();
     // A cluster without revisions may also be too old for idempotency keys.
-    return this.#sends.add(content, options, { after: this.#window.last, keyed: this.#reader.revision !== null || this.#writer.relaysSends });
+    return this.#sends.add(content, options, { after: this.#window.last, keyed: this.#reader.revision !== null || this.#writer.sendsThroughApplication });
   }
 
   /**

@@ -28,7 +28,7 @@ export class Writer {
     this.#calls = new RepeatedCalls(host.stalled);
   }
 
-  get relaysSends() {
+  get sendsThroughApplication() {
     return this.#relay.send !== undefined;
   }
 

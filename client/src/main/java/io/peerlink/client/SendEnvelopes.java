@@ -1,7 +1,7 @@
 package io.peerlink.client;
 
-import org.jspecify.annotations.Nullable;
 import io.peerlink.protocol.v1.Send;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Converts a message without its body to its wire form. Consecutive messages that differ only in their bodies share one object, which
@@ -23,7 +23,8 @@ final class SendEnvelopes {
     }
 
     private static Send.Builder withMetadata(OutgoingMessage message) {
-        Send.Builder send = withoutMetadata(message).setInReplyTo(message.metadata().inReplyTo());
+        Send.Builder send =
+                withoutMetadata(message).setInReplyTo(message.metadata().inReplyTo());
         message.metadata().headers().forEach(send::addHeaders);
         return send;
     }

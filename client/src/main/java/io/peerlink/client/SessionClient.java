@@ -1,7 +1,5 @@
 package io.peerlink.client;
 
-import org.jspecify.annotations.Nullable;
-
 import com.google.protobuf.UnsafeByteOperations;
 import io.peerlink.client.encryption.Opener;
 import io.peerlink.client.identity.Identity;
@@ -33,6 +31,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** Implements {@link PeerLinkClient} as a facade: it builds requests, adds them to the outbox and wakes the session. */
 final class SessionClient implements PeerLinkClient {
@@ -299,19 +298,14 @@ final class SessionClient implements PeerLinkClient {
     CompletableFuture<SendReceipt> submit(OutgoingMessage message, boolean direct, long deadlineNanos, boolean reply) {
         return validate(message)
                 .map(CompletableFuture::<SendReceipt>failedFuture)
-                .orElseGet(() -> enqueue(message, null, direct, deadlineNanos, reply)
-                        .future());
+                .orElseGet(() ->
+                        enqueue(message, null, direct, deadlineNanos, reply).future());
     }
 
     CompletableFuture<Schedule> schedule(OutgoingMessage message, io.peerlink.protocol.v1.Schedule due) {
         return validate(message)
                 .map(CompletableFuture::<Schedule>failedFuture)
-                .orElseGet(() -> enqueue(
-                                message,
-                                due,
-                                false,
-                                parts.session().requestDeadline(),
-                                false)
+                .orElseGet(() -> enqueue(message, due, false, parts.session().requestDeadline(), false)
                         .scheduled()
                         .thenApply(ViewMapper::schedule));
     }

@@ -1,9 +1,10 @@
 package io.peerlink.client;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
 
 final class SendEnvelopesTest {
     private static final OutgoingMessage PLAIN = OutgoingMessage.text("bob", "first");

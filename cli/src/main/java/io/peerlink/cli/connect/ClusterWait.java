@@ -19,8 +19,8 @@ public final class ClusterWait {
     /** How long a long-running command waits before it prints a notice. */
     public static final Duration QUIET = Duration.ofSeconds(2);
 
-    /** How long it waits before it reports why. Until then, the cause may only be this process's slow start on a busy machine. */
-    private static final Duration UNEXPLAINED = Duration.ofSeconds(10);
+    /** Delay before printing why the cluster is unreachable. Until then, the cause may only be this process's slow start on a busy machine. */
+    private static final Duration NOTICE_DELAY = Duration.ofSeconds(10);
 
     private static final Duration POLL = Duration.ofMillis(200);
 
@@ -64,7 +64,7 @@ public final class ClusterWait {
                 if (!reported) {
                     System.err.println("note: waiting for the cluster");
                 }
-                if (!explained && nanoTime.getAsLong() - start >= UNEXPLAINED.toNanos()) {
+                if (!explained && nanoTime.getAsLong() - start >= NOTICE_DELAY.toNanos()) {
                     explained = true;
                     System.err.println("note: still waiting for the cluster: "
                             + TerminalText.neutralise(String.valueOf(e.getMessage())));

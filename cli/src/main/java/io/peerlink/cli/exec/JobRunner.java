@@ -9,7 +9,7 @@ import io.peerlink.client.Job;
 import io.peerlink.client.WorkOptions;
 import io.peerlink.client.WorkQueue;
 import io.peerlink.client.Worker;
-import io.peerlink.text.KeySpelling;
+import io.peerlink.text.KeyNormalizer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -86,7 +86,7 @@ public final class JobRunner implements AutoCloseable {
 
     /** With a count, each slot is its own worker, which cannot know that another slot's program is still being stopped. */
     private void runInTurn(Job job) throws AttemptFailedException, InterruptedException {
-        Optional<String> key = job.orderKey().map(KeySpelling::canonical);
+        Optional<String> key = job.orderKey().map(KeyNormalizer::canonical);
         CompletableFuture<Void> done = new CompletableFuture<>();
         try {
             key.map(text -> lastOfKey.put(text, done)).ifPresent(CompletableFuture::join);

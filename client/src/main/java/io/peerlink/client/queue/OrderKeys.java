@@ -1,6 +1,6 @@
 package io.peerlink.client.queue;
 
-import io.peerlink.text.KeySpelling;
+import io.peerlink.text.KeyNormalizer;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -49,6 +49,6 @@ final class OrderKeys {
 
     /** Equivalent spellings are one key. */
     private static Optional<String> keyOf(LeasedJob job) {
-        return job.orderKey().map(KeySpelling::canonical);
+        return job.orderKey().map(KeyNormalizer::canonical);
     }
 }

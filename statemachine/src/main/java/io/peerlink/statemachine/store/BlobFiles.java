@@ -1,7 +1,6 @@
 package io.peerlink.statemachine.store;
 
 import java.util.concurrent.atomic.AtomicLong;
-
 import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.MutableColumnFamilyOptions;
 import org.rocksdb.RocksDB;
@@ -73,7 +72,9 @@ final class BlobFiles {
         if (many != atFlush) {
             db.setOptions(
                     family,
-                    MutableColumnFamilyOptions.builder().setBlobFileStartingLevel(many ? 0 : 1).build());
+                    MutableColumnFamilyOptions.builder()
+                            .setBlobFileStartingLevel(many ? 0 : 1)
+                            .build());
             atFlush = many;
         }
     }

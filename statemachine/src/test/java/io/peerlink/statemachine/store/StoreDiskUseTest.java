@@ -1,7 +1,5 @@
 package io.peerlink.statemachine.store;
 
-import java.util.List;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -11,6 +9,7 @@ import io.peerlink.statemachine.FileSearch;
 import io.peerlink.statemachine.snapshot.CheckpointFiles;
 import java.io.File;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Random;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
@@ -92,8 +91,14 @@ final class StoreDiskUseTest {
         try (RocksStore store = RocksStore.open(live)) {
             store.enableBlobFiles();
             writeEnoughForBlobsAtFlush(store);
-            assertThat(filesAfterFlush(store, "during the load")).singleElement().asString().endsWith(".blob");
-            assertThat(filesAfterFlush(store, "after the load")).singleElement().asString().endsWith(".sst");
+            assertThat(filesAfterFlush(store, "during the load"))
+                    .singleElement()
+                    .asString()
+                    .endsWith(".blob");
+            assertThat(filesAfterFlush(store, "after the load"))
+                    .singleElement()
+                    .asString()
+                    .endsWith(".sst");
         }
     }
 
@@ -101,7 +106,10 @@ final class StoreDiskUseTest {
     void flushesWriteNoBlobFilesBeforeTheClusterFormatAllowsThem() {
         try (RocksStore store = RocksStore.open(directory.resolve("live"))) {
             writeEnoughForBlobsAtFlush(store);
-            assertThat(filesAfterFlush(store, "during the load")).singleElement().asString().endsWith(".sst");
+            assertThat(filesAfterFlush(store, "during the load"))
+                    .singleElement()
+                    .asString()
+                    .endsWith(".sst");
         }
     }
 
@@ -111,13 +119,17 @@ final class StoreDiskUseTest {
             store.enableBlobFiles();
             writeEnoughForBlobsAtFlush(store);
             commit(store, rows -> rows.put(TABLE, KeyCodec.name("neighbour"), ROW));
-            assertThat(filesAfterFlush(store, "a secret")).singleElement().asString().endsWith(".blob");
+            assertThat(filesAfterFlush(store, "a secret"))
+                    .singleElement()
+                    .asString()
+                    .endsWith(".blob");
             commit(store, rows -> rows.delete(TABLE, KeyCodec.name("marked")));
 
             await().until(() -> store.purge(1, Long.MAX_VALUE));
 
             store.copyTo(directory.resolve("copy"));
-            assertThat(FileSearch.namesWith(directory.resolve("copy"), "a secret")).isEmpty();
+            assertThat(FileSearch.namesWith(directory.resolve("copy"), "a secret"))
+                    .isEmpty();
             try (ReadSnapshot rows = store.snapshot()) {
                 assertThat(rows.get(TABLE, KeyCodec.name("neighbour"))).isEqualTo(ROW);
             }
@@ -126,7 +138,9 @@ final class StoreDiskUseTest {
 
     /** Overwrites one row, so that the tables stay small. */
     private void writeEnoughForBlobsAtFlush(RocksStore store) {
-        for (long bytes = 0; bytes <= BlobFiles.AT_FLUSH_BYTES_MIN; bytes += ROW.getValue().size()) {
+        for (long bytes = 0;
+                bytes <= BlobFiles.AT_FLUSH_BYTES_MIN;
+                bytes += ROW.getValue().size()) {
             commit(store, rows -> rows.put(TABLE, key(0), ROW));
         }
         checkpoint(store);

@@ -9,7 +9,7 @@ import io.peerlink.protocol.v1.Messages;
 import io.peerlink.protocol.v1.Send;
 import io.peerlink.server.edge.auth.Signatures;
 import io.peerlink.statemachine.Rejection;
-import io.peerlink.text.KeySpelling;
+import io.peerlink.text.KeyNormalizer;
 import java.util.Base64;
 import java.util.HashSet;
 import java.util.List;
@@ -104,7 +104,7 @@ public final class MetadataMapper {
 
     /** Like {@link #orderHash}, for the key's canonical form. Empty if the key is already canonical. */
     static String canonicalOrderHash(Send send) {
-        String canonical = KeySpelling.canonical(send.getOrderKey());
+        String canonical = KeyNormalizer.canonical(send.getOrderKey());
         return canonical.equals(send.getOrderKey()) ? "" : hash(ByteString.copyFromUtf8(canonical));
     }
 

@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 /** Applies edits, reactions and mutes. None of them creates an inbox entry or changes a recipient's state. */
 public final class ChatApplier {
     private static final String SEALED = "application/peerlink-e2ee";
-    private static final int PEERS_PER_CLEARING = 500;
+    private static final int CLEAR_BATCH_SIZE = 500;
 
     private final EntryState state;
     private final ChatCommand command;
@@ -223,7 +223,7 @@ public final class ChatApplier {
                 .clear(
                         ReactionKey.of(state.entry(), clear.getKey(), clear.getNormalizedKey()),
                         clear.getAfterPeer(),
-                        PEERS_PER_CLEARING);
+                        CLEAR_BATCH_SIZE);
         state.chargeScan(message.cost() + step.rows());
         return new Outcome.ReactionCleared(step.continueAfter());
     }

@@ -10,19 +10,19 @@ import org.junit.jupiter.api.condition.JRE;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-final class KeySpellingTest {
+final class KeyNormalizerTest {
     @Test
     void theCanonicalFormIgnoresNormalizationAndSelectorsButNotSkinTones() {
-        assertThat(KeySpelling.canonical("e\u0301👍\ufe0f")).isEqualTo("é👍");
-        assertThat(KeySpelling.canonical("\u0628\u0651\u064e")).isEqualTo("\u0628\u064e\u0651");
-        assertThat(KeySpelling.canonical("👍🏽")).isEqualTo("👍🏽");
+        assertThat(KeyNormalizer.canonical("e\u0301👍\ufe0f")).isEqualTo("é👍");
+        assertThat(KeyNormalizer.canonical("\u0628\u0651\u064e")).isEqualTo("\u0628\u064e\u0651");
+        assertThat(KeyNormalizer.canonical("👍🏽")).isEqualTo("👍🏽");
     }
 
     /** Java 25 would reorder the marks of the first two keys, and compose the others. */
     @ParameterizedTest
     @ValueSource(strings = {"\u0628\u0899\u064e", "a\u1ac1\u0323", "\ud801\uddd2\u0307", "\ud81b\udd67\ud81b\udd67"})
     void charactersAfterUnicode13StayAsWritten(String key) {
-        assertThat(KeySpelling.canonical(key)).isEqualTo(key);
+        assertThat(KeyNormalizer.canonical(key)).isEqualTo(key);
     }
 
     /** Release 0.5.0 hashed the result of the JVM's normalizer. */
