@@ -77,7 +77,7 @@
     <logback.version>1.6.10</logback.version>
     <micrometer.version>1.17.2</micrometer.version>
     <jspecify.version>1.0.1</jspecify.version>
-    <!-- 5.14.x by the owner's choice: JUnit 5. -->
+    <!-- The project uses JUnit 5, so do not move to version 6. -->
     <junit.version>5.14.4</junit.version>
     <awaitility.version>4.3.0</awaitility.version>
     <assertj.version>3.27.7</assertj.version>
@@ -120,9 +120,8 @@
       <dependency><groupId>org.jline</groupId><artifactId>jline-terminal-jni</artifactId><version>${jline.version}</version></dependency>
       <dependency><groupId>org.jline</groupId><artifactId>jline-reader</artifactId><version>${jline.version}</version></dependency>
       <dependency><groupId>me.tongfei</groupId><artifactId>progressbar</artifactId><version>0.10.2</version></dependency>
-      <dependency><groupId>de.erichseifert.vectorgraphics2d</groupId><artifactId>VectorGraphics2D</artifactId><version>0.13</version></dependency>
       <dependency><groupId>org.knowm.xchart</groupId><artifactId>xchart</artifactId><version>4.0.3</version>
-        <!-- For PDF and animated GIF, which nobody asked for. -->
+        <!-- XChart needs these only for PDF and animated GIF. -->
         <exclusions>
           <exclusion><groupId>de.rototor.pdfbox</groupId><artifactId>graphics2d</artifactId></exclusion>
           <exclusion><groupId>com.madgag</groupId><artifactId>animated-gif-lib</artifactId></exclusion>
@@ -312,7 +311,7 @@
       </properties>
     </profile>
     <profile>
-      <!-- The command of docs/installation.md. -->
+      <!-- Scripts that run "mvn -Dmaven.test.skip package" expect the archives. -->
       <id>installation</id>
       <activation><property><name>maven.test.skip</name></property></activation>
       <properties>
@@ -340,6 +339,7 @@
         <maven.test.skip>true</maven.test.skip>
         <lint/>
         <release.skip>false</release.skip>
+        <sbom.skip>${release.skip}</sbom.skip>
         <optimize.skip>false</optimize.skip>
       </properties>
     </profile>

@@ -26,6 +26,16 @@ final class LinksTest {
         assertThat(checkAll(pages())).isGreaterThan(100);
     }
 
+    @Test
+    void theIndexListsEveryPage() throws IOException {
+        Path index = Checkout.root().resolve("docs/README.md");
+        assertThat(Files.readString(index))
+                .contains(pages().stream()
+                        .filter(page -> page.getParent().equals(index.getParent()) && !page.equals(index))
+                        .map(page -> "](" + page.getFileName() + ")")
+                        .toList());
+    }
+
     /** Returns the number of links. */
     static int checkAll(List<Path> pages) throws IOException {
         Map<Path, Set<String>> anchorsByPage = new HashMap<>();
