@@ -32,16 +32,18 @@ final class TicketScenario {
         Actor customer = residents.logIn("customer-" + round, round + 1);
         String ticket = "ticket-" + round;
         try {
-            backEnd.put(
-                    Residents.ISSUER + "/groups/" + ticket,
-                    Map.of("members", List.of(customer.name(), residents.agent().name())));
+            String group = Residents.ISSUER + "/groups/" + ticket;
+            backEnd.put(group, Map.of("history", "shared"));
             residents.census().addManagedGroup(ticket, backEnd, customer, residents.agent());
             importHistory(ticket, customer);
+            backEnd.put(
+                    group,
+                    Map.of("members", List.of(customer.name(), residents.agent().name())));
             streamAnswer(ticket);
             await("the follower sees the answer in " + ticket)
                     .atMost(LIMIT)
                     .until(() -> residents.lastFollowedText(ticket).equals(String.join("", CHUNKS)));
-            backEnd.get(Residents.ISSUER + "/feed?limit=10");
+            backEnd.get(Residents.ISSUER + "/changes?limit=10");
         } finally {
             backEnd.delete("groups/" + ticket);
             backEnd.delete(Residents.ISSUER + "/users/" + customer.name());
