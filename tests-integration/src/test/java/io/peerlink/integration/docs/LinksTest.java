@@ -31,7 +31,7 @@ final class LinksTest {
         Path index = Checkout.root().resolve("docs/README.md");
         assertThat(Files.readString(index))
                 .contains(pages().stream()
-                        .filter(page -> page.getParent().equals(index.getParent()) && !page.equals(index))
+                        .filter(page -> page.equals(index.resolveSibling(page.getFileName())) && !page.equals(index))
                         .map(page -> "](" + page.getFileName() + ")")
                         .toList());
     }
