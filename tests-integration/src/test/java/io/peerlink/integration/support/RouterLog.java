@@ -16,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Properties;
 import java.util.regex.Pattern;
+import org.apache.ratis.util.JmxRegister;
 import org.slf4j.LoggerFactory;
 import org.slf4j.bridge.SLF4JBridgeHandler;
 
@@ -57,6 +58,8 @@ final class RouterLog extends ThreadGroup implements AutoCloseable {
         }
         levels.stringPropertyNames()
                 .forEach(name -> context.getLogger(name).setLevel(Level.valueOf(levels.getProperty(name))));
+        // Ratis logs an error if a router of another test has registered the same JMX name in this JVM.
+        context.getLogger(JmxRegister.class).setLevel(Level.OFF);
         SLF4JBridgeHandler.removeHandlersForRootLogger();
         SLF4JBridgeHandler.install();
 
