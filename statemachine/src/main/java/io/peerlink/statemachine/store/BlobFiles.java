@@ -23,7 +23,7 @@ final class BlobFiles {
     private static final long GARBAGE_BYTES_MIN = 4 << 20;
     private static final double GARBAGE_SHARE_MAX = 0.25;
 
-    /** A flush writes blob files if the large rows between the last two checkpoints had this size. They then fill several memtables. */
+    /** Flushes write blob files if at least this many bytes of large rows were written between the last two checkpoints. */
     static final long AT_FLUSH_BYTES_MIN = 32 << 20;
 
     private final RocksDB db;
