@@ -47,12 +47,15 @@ final class NarrowLinkIT {
             try (TestPeer writer = CLUSTER.peer("writer" + missed);
                     TestPeer absent = CLUSTER.peer("absent" + missed)) {
                 absent.leave();
+                long beforeBodies = CLUSTER.info(leader).log().committed();
                 for (int i = 0; i < missed; i++) {
                     send(writer, absent, bodyBytes);
                 }
                 long term = CLUSTER.info(leader).term();
                 int logged = Files.readString(slow.log()).length();
                 slow.start();
+                // Until the leader has found the end of the follower's log, the follower can reject entries.
+                await("the follower accepts entries").until(() -> applied(slow) >= beforeBodies);
                 long carriedBefore = link.forwardedBytes();
                 int loadBytes = bytesPerSecond / 2 * LOAD_PERIOD_MS / 1_000;
                 timer.scheduleWithFixedDelay(
@@ -61,9 +64,7 @@ final class NarrowLinkIT {
                 AtomicLong committed = new AtomicLong(Long.MAX_VALUE);
                 await("the follower is less than a second behind")
                         .pollInterval(Duration.ofSeconds(1))
-                        .until(() -> CLUSTER.find(slow)
-                                        .map(info -> info.log().applied())
-                                        .orElse(0L)
+                        .until(() -> applied(slow)
                                 >= committed.getAndSet(
                                         CLUSTER.info(leader).log().committed()));
 
@@ -78,6 +79,10 @@ final class NarrowLinkIT {
                 route(link.address(), slow.raftAddress());
             }
         }
+    }
+
+    private static long applied(LocalRouter router) {
+        return CLUSTER.find(router).map(info -> info.log().applied()).orElse(0L);
     }
 
     private void send(TestPeer from, TestPeer to, int bytes) {
