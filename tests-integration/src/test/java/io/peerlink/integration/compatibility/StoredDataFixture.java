@@ -28,13 +28,14 @@ final class StoredDataFixture {
 
     private StoredDataFixture() {}
 
-    /** A router that keeps everything for 100 years, so that the fixture does not expire. */
+    /** A router that keeps everything and permits edits for 100 years, so that the fixture does not expire. */
     static LocalCluster router(Path distribution, Path directory, String webhookOrigin) {
         return LocalCluster.prepare(
                         distribution,
                         directory,
                         1,
                         "limits.ttl = 36500d, retention { history = 36500d, incarnations = 36500d, receipts = 36500d }\n"
+                                + "limits.edit-window = 36500d\n"
                                 + "webhooks.allow = [\"" + webhookOrigin + "\"]\n" + StoredApiData.ISSUER.config()
                                 + "\n" + StoredGovernanceData.CONFIG)
                 .withWeb();
