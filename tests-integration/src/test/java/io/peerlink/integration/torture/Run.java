@@ -56,6 +56,7 @@ final class Run implements AutoCloseable {
     private static final Duration ROOM_PACE = Duration.ofMillis(400);
     private static final Duration QUIET_LIMIT = Duration.ofSeconds(90);
     private static final Duration TRAFFIC_LIMIT = Duration.ofSeconds(30);
+    private static final int CHECKS_PER_RECONNECT = 5;
     private static final Duration DRAIN_LIMIT = Duration.ofSeconds(60);
     private static final Duration DIGEST_LIMIT = Duration.ofSeconds(30);
 
@@ -241,15 +242,18 @@ final class Run implements AutoCloseable {
     /** On a busy machine, a short run can end below the traffic minimums. The clients then continue for a limited time. */
     private void awaitTraffic() {
         long deadline = System.nanoTime() + TRAFFIC_LIMIT.toNanos();
-        while (System.nanoTime() < deadline) {
+        for (int check = 1; System.nanoTime() < deadline; check++) {
             Verdict verdict = Checker.checkSoFar(plan.directory());
+            List<String> missingTraffic = verdict.traffic().missing(plan.routers(), plan.probesReads());
             if (verdict.missing().isEmpty()
                     && verdict.outbox().missing().isEmpty()
                     && verdict.governing().missing(plan.routers()).isEmpty()
-                    && verdict.traffic()
-                            .missing(plan.routers(), plan.probesReads())
-                            .isEmpty()) {
+                    && missingTraffic.isEmpty()) {
                 return;
+            }
+            if (!missingTraffic.isEmpty() && check % CHECKS_PER_RECONNECT == 0) {
+                // A slow peer rarely reconnects by itself, and only a new session moves it to a restarted router.
+                clients.send("storm");
             }
             LockSupport.parkNanos(Duration.ofSeconds(1).toNanos());
         }

@@ -1,6 +1,7 @@
 package io.peerlink.integration.torture;
 
 import io.peerlink.integration.torture.client.ClientSettings;
+import io.peerlink.integration.torture.environment.Command;
 import io.peerlink.integration.torture.environment.Environment;
 import io.peerlink.integration.torture.nemesis.FaultCatalogue;
 import io.peerlink.integration.torture.plant.Plant;
@@ -10,6 +11,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.junit.jupiter.api.condition.OS;
 
 /**
  * The parameters of a run.
@@ -83,8 +85,17 @@ record RunPlan(
      * also takes its own share of the processors, so the pause grows with the square of the routers per processor.
      */
     static int suitablePaceMs(int routers) {
-        double perProcessor = (double) routers / Runtime.getRuntime().availableProcessors();
+        double perProcessor = (double) routers / processors();
         return (int) Math.max(20, 10 * Math.ceil(11 * perProcessor * perProcessor));
+    }
+
+    /** Maven sets the processor count of a test's JVM, which can therefore exceed that of the machine. */
+    private static int processors() {
+        int reported = Runtime.getRuntime().availableProcessors();
+        if (!OS.LINUX.isCurrentOs()) {
+            return reported;
+        }
+        return Math.min(reported, Integer.parseInt(Command.run("nproc").strip()));
     }
 
     private static Path scratch(Path checkout) {
