@@ -17,7 +17,8 @@ import java.util.stream.Collectors;
  * {@linkplain FaultCatalogue#OVERLAPPING overlapping} kinds may strike too.
  */
 public final class Nemesis {
-    private static final Duration VERIFY_LIMIT = Duration.ofSeconds(40);
+    /** The effect of some faults is that a router has caught up. */
+    private static final Duration VERIFY_LIMIT = Stage.RECOVERY_LIMIT;
 
     /** Longer than I35 lets a router stay ready without a read barrier. */
     private static final Duration SUSPICION_LIMIT = Duration.ofSeconds(40);
