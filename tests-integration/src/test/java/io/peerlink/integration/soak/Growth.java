@@ -1,14 +1,14 @@
 package io.peerlink.integration.soak;
 
 import java.util.List;
-import java.util.function.ToLongFunction;
+import java.util.function.ToLongBiFunction;
 
 /**
- * The change of one series during a run. Buffers, logs and tables rise and fall, so the run compares the lowest values of two periods. It
+ * The change of one series during a run. Buffers, logs and tables rise and fall, so the run compares the levels of two periods. It
  * divides its samples into fifths, skips the first as the warm-up, and compares the second with the last.
  *
- * @param early the lowest value in the second fifth
- * @param late the lowest value in the last fifth
+ * @param early the level in the second fifth
+ * @param late the level in the last fifth
  * @param unexplained the growth between them that {@link KeptForGood} does not allow
  */
 record Growth(Gauge.Series series, long early, long late, long unexplained) {
@@ -25,14 +25,19 @@ record Growth(Gauge.Series series, long early, long late, long unexplained) {
                 .sorted()
                 .map(series -> new Growth(
                         series,
-                        lowest(early, sample -> sample.value(series)),
-                        lowest(late, sample -> sample.value(series)),
-                        lowest(late, sample -> sample.excess(series)) - lowest(early, sample -> sample.excess(series))))
+                        level(early, series, Sample::value),
+                        level(late, series, Sample::value),
+                        level(late, series, Sample::excess) - level(early, series, Sample::excess)))
                 .toList();
     }
 
-    private static long lowest(List<Sample> samples, ToLongFunction<Sample> value) {
-        return samples.stream().mapToLong(value).min().orElseThrow();
+    /** Returns a period's lowest value. For files it returns the median, because the samples can miss their brief drops. */
+    private static long level(List<Sample> samples, Gauge.Series series, ToLongBiFunction<Sample, Gauge.Series> value) {
+        long[] sorted = samples.stream()
+                .mapToLong(sample -> value.applyAsLong(sample, series))
+                .sorted()
+                .toArray();
+        return sorted[series.gauge() == Gauge.FILES ? sorted.length / 2 : 0];
     }
 
     boolean isLeak() {

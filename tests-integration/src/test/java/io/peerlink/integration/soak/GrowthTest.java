@@ -36,6 +36,14 @@ final class GrowthTest {
     }
 
     @Test
+    void aBriefDropInTheFilesIsNoLeakAndHidesNone() {
+        Gauge.Series files = Gauge.FILES.series();
+        assertThat(leaks(files, minute -> minute == 12 ? 450 : 850)).isFalse();
+        assertThat(leaks(files, minute -> (minute == 40 ? 450 : 850) + 10 * minute))
+                .isTrue();
+    }
+
+    @Test
     void growthDuringTheWarmUpIsNoLeak() {
         assertThat(leaks(TOKENS, minute -> 1_000 * Math.min(minute, 9))).isFalse();
     }
