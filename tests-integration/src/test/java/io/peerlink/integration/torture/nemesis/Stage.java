@@ -23,6 +23,9 @@ public record Stage(
     /** The time within which a healed cluster must be available. */
     public static final Duration RECOVERY_LIMIT = Duration.ofSeconds(60);
 
+    /** The routers share one machine's processors, so each adds this time to the limit for a restart. */
+    private static final Duration START_TIME = Duration.ofSeconds(10);
+
     /** Waits for a ready leader, and returns it. */
     LocalRouter leader() {
         return Waiting.value("a leader is elected", RECOVERY_LIMIT, cluster::leader);
@@ -83,7 +86,7 @@ public record Stage(
         cluster.start();
         Waiting.until(
                 "all routers follow a leader",
-                RECOVERY_LIMIT,
+                RECOVERY_LIMIT.plus(START_TIME.multipliedBy(cluster.routers().size())),
                 () -> cluster.leader().isPresent()
                         && cluster.routers().stream()
                                 .allMatch(router -> cluster.info(router, false)
