@@ -6,6 +6,13 @@ import { agent, eventually, peerlink } from "./agent.js";
 test("two agents", async (t) => {
   const [alice, bob] = await Promise.all([agent(t, "alice"), agent(t, "bob", "--max-text", "100")]);
 
+  /** Waits until bob's process has received what the router pushed before, without showing those messages. */
+  async function syncBob() {
+    const answer = bob.call("request", { to: "alice", text: "ping", wait_seconds: 50 });
+    await alice.call("reply", { id: (await alice.next()).id, text: "pong" });
+    await bob.call("confirm", { ids: [(await answer).reply.id] });
+  }
+
   await t.test("a request gets its reply, which a later call confirms", async () => {
     const answer = alice.call("request", { to: "bob", text: "2 + 2? 🙂", wait_seconds: 50 });
     const request = await bob.next();
@@ -40,7 +47,9 @@ test("two agents", async (t) => {
     assert.equal((await alice.call("cancel", { schedule })).state, "CANCELLED");
 
     const { id } = await alice.call("send", { to: "bob", text: "wrong" });
+    await syncBob();
     assert.deepEqual((await alice.call("cancel", { id })).counts, { CANCELLED: 1 });
+    await syncBob();
     await alice.call("send", { to: "bob", text: "right" });
     const next = await bob.next();
     assert.equal(next.untrusted_text, "right");
