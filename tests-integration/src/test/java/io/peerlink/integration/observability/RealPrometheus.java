@@ -130,6 +130,11 @@ final class RealPrometheus {
                 .orElseThrow();
     }
 
+    /** A scrape times out after a second here, so a short pause of a router makes an alert pending until the next scrape. */
+    private void awaitInactive(String alert) {
+        await(alert).untilAsserted(() -> assertThat(stateOf(alert)).isEqualTo("inactive"));
+    }
+
     @Test
     void scrapesThreeRoutersAndEvaluatesTheRules() throws Exception {
         OptionalMetrics.create(CLUSTER);
@@ -149,8 +154,8 @@ final class RealPrometheus {
                                 .as("%s", rule)
                                 .isEqualTo("ok"));
             });
-            assertThat(stateOf("PeerLinkRouterDown")).isEqualTo("inactive");
-            assertThat(stateOf("PeerLinkStandsStill")).isEqualTo("inactive");
+            awaitInactive("PeerLinkRouterDown");
+            awaitInactive("PeerLinkStandsStill");
             assertThat(stateOf("PeerLinkBackupOld")).as("there is no backup").isNotEqualTo("inactive");
             assertThat(stateOf("PeerLinkCertificateEnds"))
                     .as("the certificates expire within a day")
@@ -161,7 +166,7 @@ final class RealPrometheus {
         CLUSTER.kill(dead);
         await("the alert for a dead router fires")
                 .until(() -> !stateOf("PeerLinkRouterDown").equals("inactive"));
-        assertThat(stateOf("PeerLinkNobodyLeads")).isEqualTo("inactive");
+        awaitInactive("PeerLinkNobodyLeads");
         CLUSTER.routers().forEach(CLUSTER::kill);
         await("the no-leader alert fires, although only another cluster reports a leader")
                 .until(() -> !stateOf("PeerLinkNobodyLeads").equals("inactive"));
