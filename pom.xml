@@ -71,11 +71,12 @@
     <jline.version>4.5.0</jline.version>
     <config.version>1.4.10</config.version>
     <vertx.version>5.2.3</vertx.version>
+    <netty.version>4.2.22.Final</netty.version>
     <mcp.version>2.2.0</mcp.version>
     <tink.version>1.24.0</tink.version>
     <slf4j.version>2.0.20</slf4j.version>
     <logback.version>1.6.10</logback.version>
-    <micrometer.version>1.17.2</micrometer.version>
+    <micrometer.version>1.17.4</micrometer.version>
     <jspecify.version>1.0.1</jspecify.version>
     <!-- The project uses JUnit 5, so do not move to version 6. -->
     <junit.version>5.14.4</junit.version>
@@ -94,6 +95,8 @@
       <dependency><groupId>com.google.protobuf</groupId><artifactId>protobuf-bom</artifactId><version>${protobuf.version}</version><type>pom</type><scope>import</scope></dependency>
       <!-- Before Vert.x, whose BOM names an older Jackson than the MCP SDK needs. -->
       <dependency><groupId>com.fasterxml.jackson</groupId><artifactId>jackson-bom</artifactId><version>2.23.1</version><type>pom</type><scope>import</scope></dependency>
+      <!-- Before Vert.x, whose BOM names an older patch release of Netty. -->
+      <dependency><groupId>io.netty</groupId><artifactId>netty-bom</artifactId><version>${netty.version}</version><type>pom</type><scope>import</scope></dependency>
       <dependency><groupId>io.vertx</groupId><artifactId>vertx-stack-depchain</artifactId><version>${vertx.version}</version><type>pom</type><scope>import</scope></dependency>
       <dependency><groupId>org.junit</groupId><artifactId>junit-bom</artifactId><version>${junit.version}</version><type>pom</type><scope>import</scope></dependency>
 
