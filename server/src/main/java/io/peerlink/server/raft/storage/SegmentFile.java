@@ -1,5 +1,6 @@
 package io.peerlink.server.raft.storage;
 
+import com.google.protobuf.CodedOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -22,8 +23,7 @@ import java.util.zip.CRC32C;
  * same way.
  *
  * <p>The format is Ratis 3.3.0's SegmentedRaftLogFormat: the header {@code RaftLog1}, the entries, and zeros to the end of the file. Each
- * entry has a varint length, its bytes, and a big-endian CRC-32C over both. One kind of damage is undetectable: a complete last entry whose
- * corrupted length points beyond the written data looks unfinished.
+ * entry has a varint length, its bytes, and a big-endian CRC-32C over both.
  */
 final class SegmentFile {
     private static final byte[] HEADER = "RaftLog1".getBytes(StandardCharsets.US_ASCII);
@@ -95,7 +95,9 @@ final class SegmentFile {
                 entries++;
             } else {
                 boolean unfinished = isPageMissing(offset, Math.min(entryEnd, end), end)
-                        || (isTruncated(entryEnd, end) && !completeEntryFollows(offset, end));
+                        || (isTruncated(entryEnd, end)
+                                && !completeEntryFollows(offset, end)
+                                && !isCompleteButForLength(offset, end));
                 return new Finding(file, unfinished ? Tail.UNFINISHED : Tail.DAMAGED, offset, entries);
             }
         }
@@ -146,6 +148,28 @@ final class SegmentFile {
                     && startsWithTermAndIndex(offset)
                     && checksumMatches(offset, entryEnd)) {
                 return true;
+            }
+        }
+        return false;
+    }
+
+    /**
+     * Returns true if the data from a bad entry to the end is one entry whose checksum matches once its length is corrected. The checksum
+     * may end with zeros, which lie after the end of the written data.
+     */
+    private boolean isCompleteButForLength(int offset, int end) {
+        for (int entryEnd = end; entryEnd < end + CHECKSUM_BYTES && entryEnd <= bytes.length; entryEnd++) {
+            for (int prefix = 1; prefix <= VARINT_BYTES_MAX; prefix++) {
+                int length = entryEnd - offset - prefix - CHECKSUM_BYTES;
+                if (length > 0 && CodedOutputStream.computeUInt32SizeNoTag(length) == prefix) {
+                    byte[] entry = Arrays.copyOfRange(bytes, offset, entryEnd);
+                    for (int i = 0; i < prefix; i++) {
+                        entry[i] = (byte) (((length >> (7 * i)) & 0x7f) | (i < prefix - 1 ? 0x80 : 0));
+                    }
+                    if (new SegmentFile(entry).checksumMatches(0, entry.length)) {
+                        return true;
+                    }
+                }
             }
         }
         return false;

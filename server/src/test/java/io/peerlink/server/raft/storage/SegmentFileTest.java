@@ -75,6 +75,15 @@ final class SegmentFileTest {
     }
 
     @Test
+    void everyFlippedBitInTheLastEntrysLengthIsDamage() throws IOException {
+        for (int bit = 0; bit < 16; bit++) {
+            byte[] flipped = segment();
+            flipped[HEADER_BYTES + (ENTRIES - 1) * STORED_BYTES + bit / 8] ^= (byte) (1 << (bit % 8));
+            assertThat(inspect(flipped).tail()).as("bit %d", bit).isEqualTo(Tail.DAMAGED);
+        }
+    }
+
+    @Test
     void zeroedMiddleIsDamage() throws IOException {
         byte[] whole = segment();
         Arrays.fill(whole, HEADER_BYTES + STORED_BYTES, HEADER_BYTES + 2 * STORED_BYTES, (byte) 0);
