@@ -38,8 +38,15 @@ final class ContainerAccess {
                 "token=" + operatorToken.orElse(""),
                 "probe=" + local(config.http().bind(), config.http().port()));
         try {
-            Path written = Files.write(Files.createTempFile(container.volume(), FILE, ""), lines);
-            Files.move(written, container.volume().resolve(FILE), StandardCopyOption.ATOMIC_MOVE);
+            Path temporary = Files.createTempFile(container.volume(), FILE, "");
+            try {
+                Files.move(
+                        Files.write(temporary, lines),
+                        container.volume().resolve(FILE),
+                        StandardCopyOption.ATOMIC_MOVE);
+            } finally {
+                Files.deleteIfExists(temporary);
+            }
         } catch (IOException e) {
             LOGGER.warn(
                     "cannot write to {}, so commands in this container need --servers: {}",

@@ -34,7 +34,7 @@ public final class RouterMain {
     private static final List<String> HELP = List.of("-h", "--help", "help");
     private static final String USAGE = "usage: peerlink-server [--supervise] -c FILE [--join] | start [--join] | dev"
             + " | restore DIR [-c FILE] [--other-cluster] [--hold] | doctor [-c FILE] | config check [FILE]"
-            + " | config show [-c FILE] [--origin] | optimize | health";
+            + " | config show [-c FILE] [--origin] | repair-vote --term N [-c FILE] | optimize | health";
     /** The environment variable that holds the id of the process that started this router. */
     private static final String STARTED_BY = "PEERLINK_STARTED_BY";
 
@@ -54,6 +54,9 @@ public final class RouterMain {
         }
         if (args.length > 0 && args[0].equals("doctor")) {
             System.exit(DoctorMain.run(List.of(args).subList(1, args.length)));
+        }
+        if (args.length > 0 && args[0].equals("repair-vote")) {
+            System.exit(RepairVoteMain.run(List.of(args).subList(1, args.length)));
         }
         if (args.length > 0 && args[0].equals("config")) {
             System.exit(ConfigMain.run(List.of(args).subList(1, args.length), System.getenv()));
@@ -111,7 +114,7 @@ public final class RouterMain {
             Runtime.getRuntime().halt(e.exitStatus());
         } catch (DamagedDataException e) {
             reportFailure("error: DAMAGED " + e.getMessage());
-            reportFailure("hint: " + DamagedDataException.RECOVERY_HINT);
+            reportFailure("hint: " + e.hint());
             Runtime.getRuntime().halt(EXIT_DAMAGED);
         } catch (IOException | RuntimeException e) {
             reportFailure("error: the router cannot start: " + e.getMessage());

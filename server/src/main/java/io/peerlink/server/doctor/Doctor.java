@@ -12,6 +12,7 @@ import io.peerlink.server.identity.DataDirectory;
 import io.peerlink.server.identity.StartRefusedException;
 import io.peerlink.server.raft.DamagedDataException;
 import io.peerlink.server.raft.storage.StoredData;
+import io.peerlink.server.raft.storage.VoteRepair;
 import io.peerlink.server.tls.Expiry;
 import io.peerlink.server.tls.RouterTls;
 import java.io.IOException;
@@ -321,9 +322,21 @@ public final class Doctor {
                             Level.WARN, "checkpoints", found, "the router recovers automatically at the next start"));
             report("log", "all entries are intact", stored.logDamage());
             report("checkpoints", stored.checkpointCount() + ", all intact", stored.checkpointDamage());
+            vote(stored);
         } catch (DamagedDataException e) {
             report("checkpoints", "", List.of(String.valueOf(e.getMessage())));
+        } catch (UncheckedIOException e) {
+            add(Level.FAIL, "log", String.valueOf(e.getMessage()), "check its owner and permissions");
         }
+    }
+
+    private void vote(StoredData stored) {
+        String term = "the highest stored term is " + new VoteRepair(stored).highestTerm();
+        stored.log()
+                .voteDamage()
+                .ifPresentOrElse(
+                        damage -> add(Level.FAIL, "vote", damage + "; " + term, DamagedDataException.VOTE_HINT),
+                        () -> findings.add(Finding.ok("vote", term)));
     }
 
     private void report(String what, String okDetail, List<String> damage) {

@@ -43,7 +43,9 @@ public final class DataDirectory {
     private final PropertiesFile others;
     private final Owner owner;
     private final boolean fresh;
-    private final SortedMap<String, String> known;
+
+    /** Replaced as a whole, so that readers never wait for the disk. */
+    private volatile SortedMap<String, String> known;
 
     /**
      * The identity of a data directory.
@@ -271,12 +273,12 @@ public final class DataDirectory {
     }
 
     /** Returns the first directory id that was recorded for another router. */
-    public synchronized Optional<String> directoryIdOf(String raftId) {
+    public Optional<String> directoryIdOf(String raftId) {
         return Optional.ofNullable(known.get(raftId));
     }
 
     /** Returns the Raft ids of all routers that this one has met. */
-    public synchronized List<String> knownRaftIds() {
+    public List<String> knownRaftIds() {
         return List.copyOf(known.keySet());
     }
 
@@ -286,9 +288,12 @@ public final class DataDirectory {
      * @return true if the router is new or its directory id matches the recorded one
      */
     public synchronized boolean recordDirectoryId(String raftId, String directoryId) {
-        String before = known.putIfAbsent(raftId, directoryId);
+        String before = known.get(raftId);
         if (before == null) {
-            others.write(known);
+            SortedMap<String, String> next = new TreeMap<>(known);
+            next.put(raftId, directoryId);
+            others.write(next);
+            known = next;
         }
         return before == null || before.equals(directoryId);
     }

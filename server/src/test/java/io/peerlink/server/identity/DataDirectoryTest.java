@@ -3,6 +3,7 @@ package io.peerlink.server.identity;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,6 +16,18 @@ class DataDirectoryTest {
 
     private DataDirectory open() {
         return DataDirectory.open(directory, "acme", "n1", false);
+    }
+
+    @Test
+    void aDirectoryIdThatCouldNotBeWrittenIsWrittenLater(@TempDir Path volume) throws IOException {
+        DataDirectory data = DataDirectory.open(volume, "c", "n1", false);
+        Path obstacle = Files.createDirectories(volume.resolve("known-routers.properties.tmp/obstacle"));
+        assertThatThrownBy(() -> data.recordDirectoryId("n2", "disk")).isInstanceOf(UncheckedIOException.class);
+        Files.delete(obstacle);
+        Files.delete(obstacle.getParent());
+        data.recordDirectoryId("n2", "disk");
+        assertThat(DataDirectory.open(volume, "c", "n1", false).directoryIdOf("n2"))
+                .contains("disk");
     }
 
     @Test

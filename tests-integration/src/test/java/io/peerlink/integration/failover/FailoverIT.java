@@ -81,10 +81,9 @@ final class FailoverIT {
         CLUSTER.awaitEqualDigests();
     }
 
-    /** Ratis abandons an election permanently if it cannot write the vote, for example on a temporarily full disk. */
     @Test
     @Tag("extended")
-    void failedVoteWritesOnlyDelayTheElection() throws IOException {
+    void aRouterThatCannotWriteItsVoteHalts() throws IOException {
         LocalRouter frozen = CLUSTER.leader();
         List<LocalRouter> others =
                 CLUSTER.routers().stream().filter(router -> router != frozen).toList();
@@ -92,18 +91,18 @@ final class FailoverIT {
             Files.createDirectories(voteTempFile(other).resolve("in the way"));
         }
         CLUSTER.pause(frozen);
-        for (LocalRouter other : others) {
-            await("the vote of " + other.id() + " cannot be written")
-                    .until(() -> Files.readString(other.log()).contains("Failed, state=RUNNING"));
-        }
+        await("a candidate halts").until(() -> !others.stream().allMatch(LocalRouter::isRunning));
+        assertThat(others).filteredOn(other -> !other.isRunning()).allMatch(other -> other.exitStatus() == 72);
+        others.forEach(CLUSTER::kill);
         for (LocalRouter other : others) {
             Files.delete(voteTempFile(other).resolve("in the way"));
             Files.delete(voteTempFile(other));
+            other.start();
         }
         CLUSTER.leaderOtherThan(frozen);
     }
 
-    /** Returns the temporary file to which Ratis writes a vote before it renames it. */
+    /** Returns the temporary file to which a router writes a vote before it renames it. */
     private static Path voteTempFile(LocalRouter router) throws IOException {
         try (Stream<Path> files = Files.walk(router.data())) {
             return files.filter(file -> file.endsWith("raft-meta"))

@@ -139,11 +139,12 @@ final class CorruptDataIT {
         damage.blow.hit(hit);
         String name = damage == Damage.MISSING_SEGMENT ? "a segment is missing" : hit.toString();
 
-        assertThat(doctor()).contains("fail").contains(name).contains("cluster replace");
+        String remedy = hit.endsWith("raft-meta") ? "repair-vote" : "cluster replace";
+        assertThat(doctor()).contains("fail").contains(name).contains(remedy);
         router.start();
         await("it ends").until(() -> !router.isRunning());
         assertThat(router.exitStatus()).isEqualTo(EXIT_DAMAGED);
-        assertThat(lastLines()).contains("DAMAGED").contains(name).contains("cluster replace");
+        assertThat(lastLines()).contains("DAMAGED").contains(name).contains(remedy);
     }
 
     @Test
@@ -170,6 +171,19 @@ final class CorruptDataIT {
         CLUSTER.start(router);
         sendSome("after");
         assertThat(Files.readString(router.log())).contains("restoring it from the backup copy");
+    }
+
+    /** A disk can fill up between a checkpoint and any write after it. */
+    @Test
+    void theCopyOfTheRaftConfigurationOutlastsACheckpoint() throws Exception {
+        CLUSTER.start(router);
+        sendSome("before");
+        byte[] copy = Files.readAllBytes(copyOfConfiguration());
+        new ClusterAdmin(CLUSTER.servers(), PATIENCE).checkpoint(router.clientAddress());
+        CLUSTER.kill(router);
+        Files.write(copyOfConfiguration(), copy);
+        Files.write(find(Damage.BAD_CONFIGURATION), new byte[0]);
+        assertStartsAgain();
     }
 
     private Path copyOfConfiguration() {

@@ -28,6 +28,7 @@ import io.peerlink.server.raft.replication.FollowerPositions;
 import io.peerlink.server.raft.replication.LeadershipProof;
 import io.peerlink.server.raft.storage.DiskProbe;
 import io.peerlink.server.raft.storage.DiskReserve;
+import io.peerlink.server.raft.storage.DurableVote;
 import io.peerlink.server.raft.storage.StoredData;
 import io.peerlink.server.raft.transport.RaftMembers;
 import io.peerlink.server.raft.transport.RouterAddresses;
@@ -39,7 +40,6 @@ import io.peerlink.statemachine.StateView;
 import io.peerlink.statemachine.snapshot.Checkpoint;
 import io.peerlink.statemachine.store.StoreUsage;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Comparator;
@@ -145,12 +145,14 @@ public final class RaftNode implements LocalReplica, Routers, AutoCloseable {
         this.addresses = new RouterAddresses(config.routers());
         this.stored = StoredData.of(config);
         stored.refuseInUse();
+        stored.formatIfEmpty();
         stored.finishInstall();
         stored.refuseOtherFormat();
         stored.finishPurge();
         stored.refuseHole();
         stored.restoreConfiguration();
-        this.stateMachine = new ReplicatedStateMachine(config.dataDir(), inFlight, listener, halt);
+        this.stateMachine = new ReplicatedStateMachine(
+                config.dataDir(), inFlight, listener, storage -> DurableVote.install(storage, halt), halt);
         this.tunnelClient = new TunnelClient(tls.map(RaftSettings::mutualTls).orElse(null));
         stateMachine.expedited().onAdded(config.routerId(), stateMachine::flushApplyBatch);
         FollowerPositions positions = new FollowerPositions();
@@ -235,7 +237,7 @@ public final class RaftNode implements LocalReplica, Routers, AutoCloseable {
         everySecond(membership::sampleFollowers);
         everySecond(new DiskStallDetector(this::logProgress, this::transferLeadership, System::nanoTime));
         everySecond(new MissingAppenderDetector(this::division, membership::stepDown));
-        everySecond(() -> reviveElection(division));
+        everySecond(() -> unblockElections(division));
         every(MAJORITY_CHECK_MS, new LostMajorityDetector(this::division, this::isMajority, membership::stepDown));
         watch.scheduleWithFixedDelay(
                 () -> EarlyElection.endLost(division), FAST_CHECK_MS, FAST_CHECK_MS, TimeUnit.MILLISECONDS);
@@ -265,16 +267,9 @@ public final class RaftNode implements LocalReplica, Routers, AutoCloseable {
         watch.scheduleWithFixedDelay(guarded, millis, millis, TimeUnit.MILLISECONDS);
     }
 
-    private static void reviveElection(RaftServer.Division division) {
-        try {
-            if (EarlyElection.revive(division)) {
-                LOGGER.warn("reset a failed election; this router is a follower again");
-            }
-            if (EarlyElection.unblock(division, LEADER_SILENCE_MS)) {
-                LOGGER.warn("cleared a stale busy flag that was blocking elections");
-            }
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
+    private static void unblockElections(RaftServer.Division division) {
+        if (EarlyElection.unblock(division, LEADER_SILENCE_MS)) {
+            LOGGER.warn("cleared a stale busy flag that was blocking elections");
         }
     }
 

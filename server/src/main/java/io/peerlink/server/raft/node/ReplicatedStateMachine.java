@@ -33,7 +33,6 @@ import io.peerlink.statemachine.snapshot.DamagedFileException;
 import io.peerlink.statemachine.store.StoreException;
 import io.peerlink.statemachine.store.StoreUsage;
 import java.io.IOException;
-import java.nio.channels.ClosedByInterruptException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
@@ -84,6 +83,7 @@ public final class ReplicatedStateMachine extends BaseStateMachine implements Ch
     private final InFlightBatches inFlight;
     private final RaftObserver listener;
     private final Halt halt;
+    private final Consumer<RaftStorage> onStorageOpened;
     private final CheckpointVerifier verifier;
     private final ExecutorService writer = Executors.newSingleThreadExecutor(task -> {
         Thread thread = new Thread(task, "table-writer");
@@ -103,8 +103,17 @@ public final class ReplicatedStateMachine extends BaseStateMachine implements Ch
     private final ExpeditedRouters expedited = new ExpeditedRouters(System::nanoTime);
     private volatile ApplyObserver applyListener = new ApplyObserver() {};
 
-    /** @param halt called if the log cannot be written or applied */
-    public ReplicatedStateMachine(Path dataDirectory, InFlightBatches inFlight, RaftObserver listener, Halt halt) {
+    /**
+     * @param onStorageOpened called before Ratis reads its log and its vote
+     * @param halt called if the log cannot be written or applied
+     */
+    public ReplicatedStateMachine(
+            Path dataDirectory,
+            InFlightBatches inFlight,
+            RaftObserver listener,
+            Consumer<RaftStorage> onStorageOpened,
+            Halt halt) {
+        this.onStorageOpened = onStorageOpened;
         this.liveDirectory = dataDirectory.resolve("live");
         this.nextDirectory = dataDirectory.resolve("next-checkpoint");
         this.configBackup = RaftConfigBackup.in(dataDirectory);
@@ -117,6 +126,7 @@ public final class ReplicatedStateMachine extends BaseStateMachine implements Ch
     @Override
     public void initialize(RaftServer server, RaftGroupId groupId, RaftStorage storage) throws IOException {
         super.initialize(server, groupId, storage);
+        onStorageOpened.accept(storage);
         snapshots.init(storage);
         // Remove leftovers of a crash. RocksDB uses the .tmp suffix while it creates a checkpoint.
         CheckpointFiles.delete(nextDirectory);
@@ -258,7 +268,7 @@ public final class ReplicatedStateMachine extends BaseStateMachine implements Ch
             Checkpoint checkpoint =
                     prepared.take(newestIndex(), snapshots.directory()).orElseGet(() -> checkpointNow(applied));
             snapshots.announce(checkpoint);
-            backUpConfiguration(checkpoint.position().index());
+
             long nanos = System.nanoTime() - start;
             counts.checkpointed(nanos);
             String taken = "checkpoint {} taken; apply paused for {} ms";
@@ -455,22 +465,17 @@ public final class ReplicatedStateMachine extends BaseStateMachine implements Ch
     /** Ratis calls this after it has written a configuration, on the apply thread or, while installing a snapshot, on a gRPC thread. */
     @Override
     public void notifyConfigurationChanged(long term, long index, RaftConfigurationProto changed) {
-        backUpConfiguration(newestCheckpoint()
-                .map(checkpoint -> checkpoint.position().index())
-                .orElse(StoredLog.NOTHING));
+        backUpConfiguration();
     }
 
     /** Backs up the Raft configuration, and halts if it is incomplete. Ratis only logs a failure to write it. */
-    private synchronized void backUpConfiguration(long checkpointIndex) {
+    private synchronized void backUpConfiguration() {
         Path written = configuration;
         if (written == null || !Files.exists(written)) {
             return;
         }
         try {
-            configBackup.save(written, checkpointIndex);
-        } catch (ClosedByInterruptException e) {
-            // Ratis interrupted a call that it abandoned. The disk is fine, and the previous backup is intact.
-            LOGGER.info("failed to back up {}", written, e);
+            configBackup.save(written);
         } catch (IOException e) {
             halt.halt(FatalFault.LOG_NOT_WRITTEN, written + " or its copy cannot be written: " + e, e);
         }

@@ -15,8 +15,10 @@ import org.slf4j.LoggerFactory;
  * A backup copy of {@code raft-meta.conf}, the Raft configuration.
  *
  * <p>Ratis replaces that file even if it could not write the new one completely. A full disk would lose the member list
- * once the log is purged. The copy records the newest checkpoint at the time, because later changes are still in the
- * log. It is not used with a newer checkpoint, since it could be stale.
+ * once the log is purged. The router updates the copy at its start and after each change, and halts if it cannot. The copy is
+ * therefore always the previous content of the file. An empty copy means that the file did not exist yet.
+ *
+ * <p>The copy starts with the index of the last checkpoint for which it is valid. Only versions before 0.7.0 limit that index.
  *
  * @param file the copy; may be missing
  */
@@ -50,30 +52,34 @@ public record RaftConfigBackup(Path file) {
     /**
      * Backs up a configuration file. A failure leaves the previous backup intact.
      *
-     * @param checkpointIndex the index of the newest checkpoint; negative if there is none
      * @throws IOException if the backup fails or the configuration is incomplete
      */
-    public void save(Path configuration, long checkpointIndex) throws IOException {
-        byte[] bytes = Files.readAllBytes(configuration);
-        if (!isConfiguration(bytes)) {
+    public void save(Path configuration) throws IOException {
+        boolean missing = Files.notExists(configuration);
+        byte[] bytes = missing ? new byte[0] : Files.readAllBytes(configuration);
+        if (!missing && !isConfiguration(bytes)) {
             throw new IOException(configuration + " is incomplete");
         }
-        replace(
-                file,
-                ByteBuffer.allocate(Long.BYTES + bytes.length)
-                        .putLong(checkpointIndex)
-                        .put(bytes)
-                        .flip());
+        if (!validFor(Long.MAX_VALUE).equals(Optional.of(ByteBuffer.wrap(bytes)))) {
+            replace(
+                    file,
+                    ByteBuffer.allocate(Long.BYTES + bytes.length)
+                            .putLong(Long.MAX_VALUE)
+                            .put(bytes)
+                            .flip());
+        }
     }
 
     /** Returns the backup if it is intact and not older than the checkpoint at this index. */
     Optional<ByteBuffer> validFor(long checkpointIndex) {
         try {
             ByteBuffer copy = ByteBuffer.wrap(Files.readAllBytes(file));
-            boolean upToDate = copy.remaining() > Long.BYTES && copy.getLong() >= checkpointIndex;
+            boolean upToDate = copy.remaining() >= Long.BYTES && copy.getLong() >= checkpointIndex;
             byte[] bytes = new byte[copy.remaining()];
             copy.get(bytes);
-            return upToDate && isConfiguration(bytes) ? Optional.of(ByteBuffer.wrap(bytes)) : Optional.empty();
+            return upToDate && (bytes.length == 0 || isConfiguration(bytes))
+                    ? Optional.of(ByteBuffer.wrap(bytes))
+                    : Optional.empty();
         } catch (IOException e) {
             return Optional.empty();
         }
@@ -84,7 +90,11 @@ public record RaftConfigBackup(Path file) {
         validFor(checkpointIndex).ifPresent(bytes -> {
             LOGGER.warn("{} is incomplete; restoring it from the backup copy", configuration);
             try {
-                replace(configuration, bytes);
+                if (bytes.hasRemaining()) {
+                    replace(configuration, bytes);
+                } else {
+                    Files.delete(configuration);
+                }
             } catch (IOException e) {
                 throw new UncheckedIOException("cannot restore " + configuration, e);
             }

@@ -49,10 +49,7 @@ public final class RestoredLog {
      * @param term the checkpoint's term; the first leader's term will be higher
      */
     public void finish(long term) throws IOException {
-        Path meta = current().resolve("raft-meta");
-        Files.writeString(meta, "term=" + term + "\nvotedFor=\n");
-        CheckpointFiles.sync(meta);
-        CheckpointFiles.sync(current());
+        VoteFile.in(current()).write(term, "");
         CheckpointFiles.sync(group);
         CheckpointFiles.sync(raftDirectory);
     }

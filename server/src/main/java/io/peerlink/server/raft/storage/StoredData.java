@@ -306,10 +306,22 @@ public final class StoredData {
         }
     }
 
-    /** Restores a configuration that Ratis failed to write on a full disk, if the backup is valid. */
-    public void restoreConfiguration() {
+    /** Restores a configuration that Ratis failed to write on a full disk, if the backup is valid. Then updates the backup. */
+    public void restoreConfiguration() throws IOException {
         if (!log().configurationDamage().isEmpty()) {
             configBackup.restore(log().configuration(), checkpointIndex());
+        }
+        if (log().configurationDamage().isEmpty()) {
+            configBackup.save(log().configuration());
+        }
+    }
+
+    /** Creates the directories and the vote of a router without a log. On a full disk, Ratis would leave an empty vote file. */
+    public void formatIfEmpty() throws IOException {
+        if (DataDirectory.contents(log().directory()).isEmpty()
+                && DataDirectory.contents(checkpoints()).isEmpty()) {
+            Files.createDirectories(checkpoints());
+            VoteFile.in(Files.createDirectories(log().directory())).write(0, "");
         }
     }
 
@@ -326,10 +338,15 @@ public final class StoredData {
     }
 
     private long checkpointIndex() {
+        return checkpointPosition().index();
+    }
+
+    /** Returns the position of the newest checkpoint, or {@link LogPosition#NONE}. */
+    LogPosition checkpointPosition() {
         return Checkpoint.list(startupDirectory()).stream()
                 .findFirst()
-                .map(newest -> newest.position().index())
-                .orElse(StoredLog.NOTHING);
+                .map(Checkpoint::position)
+                .orElse(LogPosition.NONE);
     }
 
     private Optional<String> hole() {

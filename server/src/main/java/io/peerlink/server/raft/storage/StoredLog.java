@@ -4,7 +4,6 @@ import io.peerlink.server.raft.DamagedDataException;
 import io.peerlink.server.raft.storage.SegmentFile.Finding;
 import io.peerlink.server.raft.storage.SegmentFile.Tail;
 import java.io.IOException;
-import java.io.Reader;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -12,8 +11,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.Properties;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -34,7 +33,7 @@ import org.slf4j.LoggerFactory;
 public record StoredLog(Path directory) {
     private static final Logger LOGGER = LoggerFactory.getLogger(StoredLog.class);
     private static final Pattern SEGMENT = Pattern.compile("log_(?:inprogress_([0-9]+)|([0-9]+)-([0-9]+))");
-    private static final String VOTE = "raft-meta";
+
     private static final String CONFIGURATION = "raft-meta.conf";
     /** The checkpoint index that means that there is no checkpoint. */
     public static final long NOTHING = -1;
@@ -92,7 +91,7 @@ public record StoredLog(Path directory) {
      * @throws DamagedDataException if the vote is lost, which would be undetectable once the segments are gone
      */
     void removeCovered(long checkpointIndex) {
-        refuseFirst(voteDamage());
+        refuseDamagedVote();
         // Delete the oldest first, so that a crash leaves no gap and the next start can continue.
         for (Segment covered : segments()) {
             LOGGER.warn("deleted {}, which ends before checkpoint {}", covered.file, checkpointIndex);
@@ -122,7 +121,7 @@ public record StoredLog(Path directory) {
      */
     public CorruptionPolicy corruptionPolicy() {
         refuseFirst(missingSegments(NOTHING));
-        refuseFirst(voteDamage());
+        refuseDamagedVote();
         refuseFirst(configurationDamage());
         CorruptionPolicy policy = CorruptionPolicy.EXCEPTION;
         for (Segment segment : segments()) {
@@ -153,13 +152,13 @@ public record StoredLog(Path directory) {
     }
 
     /**
-     * Reads the whole log and the vote, and returns the problems by file. An unfinished last entry is not a problem.
+     * Reads the whole log, and returns the problems by file. An unfinished last entry is not a problem.
      *
      * @param checkpointIndex the index of the newest intact checkpoint, or {@link #NOTHING}; gaps that it covers are ignored
      */
     List<String> damage(long checkpointIndex) {
         List<String> damage = new ArrayList<>(missingSegments(checkpointIndex));
-        damage.addAll(voteDamage());
+
         for (Segment segment : segments()) {
             Finding finding = SegmentFile.inspect(segment.file);
             if (isDamage(finding, segment.isOpen())) {
@@ -208,14 +207,22 @@ public record StoredLog(Path directory) {
     }
 
     /** Checks the vote file. Without it, a router could vote twice in a term. */
-    private List<String> voteDamage() {
-        Path vote = directory.resolve(VOTE);
-        if (!segments().isEmpty() && !Files.isRegularFile(vote)) {
-            return List.of(vote + " is missing, but there is a log");
+    public Optional<String> voteDamage() {
+        VoteFile vote = VoteFile.in(directory);
+        if (!Files.isRegularFile(vote.path())) {
+            return segments().isEmpty()
+                    ? Optional.empty()
+                    : Optional.of(vote.path() + " is missing, but there is a log");
         }
-        return Files.isRegularFile(vote) && !isVote(vote)
-                ? List.of(vote + " is damaged: it has no term or vote")
-                : List.of();
+        return vote.read().isPresent()
+                ? Optional.empty()
+                : Optional.of(vote.path() + " is damaged: it has no term or vote");
+    }
+
+    private void refuseDamagedVote() {
+        voteDamage().ifPresent(damage -> {
+            throw DamagedDataException.ofVote(damage);
+        });
     }
 
     /** Checks the configuration file. Without it, a router could compute the wrong majority. */
@@ -229,17 +236,6 @@ public record StoredLog(Path directory) {
     /** Returns the file in which Ratis stores the membership. It may not exist. */
     public Path configuration() {
         return directory.resolve(CONFIGURATION);
-    }
-
-    private static boolean isVote(Path file) {
-        Properties properties = new Properties();
-        try (Reader reader = Files.newBufferedReader(file)) {
-            properties.load(reader);
-            return properties.getProperty("votedFor") != null
-                    && Long.parseLong(properties.getProperty("term", "")) >= 0;
-        } catch (IOException | IllegalArgumentException e) {
-            return false;
-        }
     }
 
     /** Returns the index of the first entry, or empty if there is no segment. */

@@ -1,6 +1,5 @@
 package org.apache.ratis.server.impl;
 
-import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
@@ -16,15 +15,14 @@ import org.jspecify.annotations.Nullable;
  * pre-votes, and does not depose a leader.
  */
 public final class EarlyElection {
-    private static final String RUN = "run";
+
     private static final String WAIT = "waitForResults";
     /** The methods of {@link LeaderElection} that this class looks for in stack traces. */
-    public static final List<String> METHODS_FOUND_BY_NAME = List.of(RUN, WAIT);
+    public static final List<String> METHODS_FOUND_BY_NAME = List.of(WAIT);
 
     /** Longer than an election waits for votes. */
     private static final long LOST_MAX_MS = 3_000;
-    /** An election's thread has started by this time. */
-    private static final long BEGUN_MS = 1_000;
+
     /** More threads than a division has. */
     private static final int THREADS_MAX = 256;
 
@@ -76,29 +74,6 @@ public final class EarlyElection {
             if (server.getInfo().isFollower() && server.getRole().getRoleElapsedTimeMs() < LOST_MAX_MS) {
                 interruptWaiting(server.getThreadGroup());
             }
-        }
-    }
-
-    /**
-     * Turns a candidate whose election thread has died back into a follower, so that it runs again after a timeout. In Ratis 3.3.0, that
-     * thread exits if it cannot write its vote, for example on a full disk. The router then stays a candidate without requesting votes, and
-     * if it has the longest log, no other router can win. Call it periodically. Thread-safe; acquires the division's lock.
-     *
-     * @return true if a dead election was reset
-     */
-    // Ratis workaround: dead-election
-    public static boolean revive(RaftServer.Division division) throws IOException {
-        RaftServerImpl server = (RaftServerImpl) division;
-        synchronized (server) {
-            if (!server.isRunning()
-                    || !server.getInfo().isCandidate()
-                    || server.getRole().getRoleElapsedTimeMs() < BEGUN_MS
-                    || threads(server.getThreadGroup()).anyMatch(thread -> isIn(thread, RUN))) {
-                return false;
-            }
-            // Keep the term, and therefore the vote.
-            server.changeToFollowerAndPersistMetadata(server.getInfo().getCurrentTerm(), false, "its election died");
-            return true;
         }
     }
 

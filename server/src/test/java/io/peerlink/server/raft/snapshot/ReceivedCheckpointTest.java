@@ -78,9 +78,10 @@ final class ReceivedCheckpointTest {
             @Override
             public void onNotLeader() {}
         };
-        return new ReplicatedStateMachine(directory, new InFlightBatches(), ignored, (fault, reason, cause) -> {
-            throw new AssertionError(reason, cause);
-        });
+        return new ReplicatedStateMachine(
+                directory, new InFlightBatches(), ignored, storage -> {}, (fault, reason, cause) -> {
+                    throw new AssertionError(reason, cause);
+                });
     }
 
     private void start() throws IOException {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
@@ -33,7 +34,7 @@ final class RaftConfigBackupTest {
     @Test
     void restoresTruncatedConfiguration() throws IOException {
         byte[] whole = Files.readAllBytes(original);
-        kept.save(original, 40);
+        kept.save(original);
         Files.write(original, new byte[0]);
         assertThat(RaftConfigBackup.isIntact(original)).isFalse();
         kept.restore(original, 40);
@@ -42,25 +43,43 @@ final class RaftConfigBackupTest {
 
     @Test
     void refusesToBackUpIncompleteConfiguration() throws IOException {
-        kept.save(original, 40);
+        kept.save(original);
         byte[] copy = Files.readAllBytes(kept.file());
         Files.write(original, new byte[0]);
-        assertThatExceptionOfType(IOException.class).isThrownBy(() -> kept.save(original, 41));
+        assertThatExceptionOfType(IOException.class).isThrownBy(() -> kept.save(original));
         assertThat(kept.file()).hasBinaryContent(copy);
     }
 
     @Test
     void failedBackupThrowsAndKeepsPreviousCopy() throws IOException {
-        kept.save(original, 40);
+        kept.save(original);
         byte[] copy = Files.readAllBytes(kept.file());
+        Files.write(
+                original,
+                LogEntryProto.parseFrom(Files.readAllBytes(original)).toBuilder()
+                        .setIndex(8)
+                        .build()
+                        .toByteArray());
         Files.createDirectory(directory.resolve("configuration.kept.new"));
-        assertThatExceptionOfType(IOException.class).isThrownBy(() -> kept.save(original, 41));
+        assertThatExceptionOfType(IOException.class).isThrownBy(() -> kept.save(original));
         assertThat(kept.file()).hasBinaryContent(copy);
     }
 
     @Test
-    void aCopyFromBeforeTheNewestCheckpointIsNotUsed() throws IOException {
-        kept.save(original, 40);
+    void anIncompleteFirstConfigurationIsRemoved() throws IOException {
+        Files.delete(original);
+        kept.save(original);
+        Files.write(original, new byte[0]);
+        kept.restore(original, 40);
+        assertThat(original).doesNotExist();
+    }
+
+    @Test
+    void anOlderVersionsCopyFromBeforeTheNewestCheckpointIsNotUsed() throws IOException {
+        kept.save(original);
+        Files.write(
+                kept.file(),
+                ByteBuffer.wrap(Files.readAllBytes(kept.file())).putLong(40).array());
         Files.write(original, new byte[0]);
         kept.restore(original, 41);
         assertThat(original).isEmptyFile();
