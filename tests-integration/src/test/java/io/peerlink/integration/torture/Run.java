@@ -17,12 +17,14 @@ import io.peerlink.integration.torture.client.OutboxWorkload;
 import io.peerlink.integration.torture.client.ReadProbe;
 import io.peerlink.integration.torture.client.ReadinessProbe;
 import io.peerlink.integration.torture.environment.Environment;
+import io.peerlink.integration.torture.environment.Machine;
 import io.peerlink.integration.torture.history.Event;
 import io.peerlink.integration.torture.history.HistoryWriter;
 import io.peerlink.integration.torture.history.Kind;
 import io.peerlink.integration.torture.history.Op;
 import io.peerlink.integration.torture.nemesis.ClientProcesses;
 import io.peerlink.integration.torture.nemesis.FaultCatalogue;
+import io.peerlink.integration.torture.nemesis.LoadCheck;
 import io.peerlink.integration.torture.nemesis.Members;
 import io.peerlink.integration.torture.nemesis.Nemesis;
 import io.peerlink.integration.torture.nemesis.Proxies;
@@ -53,6 +55,9 @@ final class Run implements AutoCloseable {
             + "insecure = true\naccess { registration = open, " + OperatorEntry.of(Members.OPERATOR) + " }\n";
 
     private static final Duration CHECK_INTERVAL = Duration.ofSeconds(30);
+    /** Each check reads all histories. The pause after it lasts at least this many times as long, which bounds the checks' share of a run. */
+    private static final int CHECK_PAUSE_FACTOR = 30;
+
     private static final Duration ROOM_PACE = Duration.ofMillis(400);
     private static final Duration QUIET_LIMIT = Duration.ofSeconds(90);
     private static final Duration TRAFFIC_LIMIT = Duration.ofSeconds(30);
@@ -70,7 +75,7 @@ final class Run implements AutoCloseable {
     private final Proxies proxies;
     private final Stage stage;
     private final Thread onExit;
-    private long checkedAt = System.nanoTime();
+    private long nextCheck = System.nanoTime() + CHECK_INTERVAL.toNanos();
 
     Run(RunPlan plan) {
         this.plan = plan;
@@ -90,7 +95,8 @@ final class Run implements AutoCloseable {
                 plan.seed(),
                 new SecureRandom().nextLong(),
                 plan.cast(),
-                plan.paceMs());
+                plan.paceMs(),
+                plan.rate());
         clients = new ClientProcesses(
                 settings, ground.clientPrefix(), Rules.jvmOption(planted(plan, Plant.Place.CLIENT)), history);
         proxies = new Proxies(ground, cluster, directory.resolve("proxies.log"), plan.seed());
@@ -119,8 +125,9 @@ final class Run implements AutoCloseable {
             rules.addAll(planted(plan, Plant.Place.ROUTER));
             rules.addAll(i == 0 ? planted(plan, Plant.Place.ONE_ROUTER) : List.of());
             options.addAll(Rules.jvmOption(rules));
-            places.add(ground.place(i, Map.of("PEERLINK_JAVA_OPTS", String.join(" ", options)))
-                    .asListener(i >= plan.routers() - plan.listeners()));
+            RouterPlacement place = ground.place(i, Map.of("PEERLINK_JAVA_OPTS", String.join(" ", options)))
+                    .asListener(i >= plan.routers() - plan.listeners());
+            places.add(plan.rate() > 0 ? Machine.withOwnShare(place) : place);
         }
         return places;
     }
@@ -180,8 +187,11 @@ final class Run implements AutoCloseable {
         users.ifPresent(GovernedUsers::start);
         rooms.ifPresent(workload -> workload.start(plan.plant().isPresent() ? Duration.ZERO : ROOM_PACE));
         probe.ifPresent(ReadProbe::start);
+        Optional<LoadCheck> load = plan.rate() > 0 ? Optional.of(new LoadCheck(stage, plan.rate())) : Optional.empty();
+        load.ifPresent(LoadCheck::warmUp);
         new Nemesis(stage, FaultCatalogue.named(plan.faults()), plan.seed(), history, hasSuspect)
-                .injectFaults(plan.time(), this::checkSoFar);
+                .injectFaults(plan.time(), this::checkSoFar, () -> load.ifPresent(LoadCheck::check));
+        load.map(LoadCheck::summary).ifPresent(System.out::println);
         stage.checkAlive();
         if (plan.plant().isEmpty()) {
             awaitTraffic();
@@ -210,11 +220,13 @@ final class Run implements AutoCloseable {
      * bug are short, so they are checked before every fault.
      */
     private void checkSoFar() {
-        if (plan.plant().isEmpty() && System.nanoTime() - checkedAt < CHECK_INTERVAL.toNanos()) {
+        long start = System.nanoTime();
+        if (plan.plant().isEmpty() && start < nextCheck) {
             return;
         }
         Verdict verdict = Checker.checkSoFar(plan.directory());
-        checkedAt = System.nanoTime();
+        long end = System.nanoTime();
+        nextCheck = end + Math.max(CHECK_INTERVAL.toNanos(), CHECK_PAUSE_FACTOR * (end - start));
         boolean stop = plan.plant()
                 .map(bug -> verdict.violates(bug.invariant()))
                 .orElse(!verdict.violations().isEmpty());

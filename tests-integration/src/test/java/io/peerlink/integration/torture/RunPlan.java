@@ -1,8 +1,8 @@
 package io.peerlink.integration.torture;
 
 import io.peerlink.integration.torture.client.ClientSettings;
-import io.peerlink.integration.torture.environment.Command;
 import io.peerlink.integration.torture.environment.Environment;
+import io.peerlink.integration.torture.environment.Machine;
 import io.peerlink.integration.torture.nemesis.FaultCatalogue;
 import io.peerlink.integration.torture.plant.Plant;
 import java.nio.file.Path;
@@ -11,7 +11,6 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.junit.jupiter.api.condition.OS;
 
 /**
  * The parameters of a run.
@@ -24,6 +23,7 @@ import org.junit.jupiter.api.condition.OS;
  * @param listeners how many of them never vote
  * @param cast the numbers of clients, peers and groups
  * @param paceMs a peer's pause between two requests
+ * @param rate the messages per second that the peers send in addition, or 0
  * @param roundTrip the round-trip time that the proxies add between routers
  * @param history the routers' {@code retention.history}, if the run should trim messages
  * @param faults the names of the faults to inject
@@ -38,6 +38,7 @@ record RunPlan(
         int listeners,
         ClientSettings.Cast cast,
         int paceMs,
+        int rate,
         Duration roundTrip,
         Optional<Duration> history,
         List<String> faults,
@@ -57,6 +58,7 @@ record RunPlan(
                 0,
                 new ClientSettings.Cast(3, 4, 3, true),
                 suitablePaceMs(3),
+                0,
                 Duration.ZERO,
                 Optional.empty(),
                 FaultCatalogue.names(),
@@ -74,6 +76,7 @@ record RunPlan(
                 0,
                 new ClientSettings.Cast(bug.needsQueue() ? 2 : 1, 4, 3, bug.needsQueue()),
                 10,
+                0,
                 Duration.ZERO,
                 bug.history(),
                 bug.faults(),
@@ -85,17 +88,8 @@ record RunPlan(
      * also takes its own share of the processors, so the pause grows with the square of the routers per processor.
      */
     static int suitablePaceMs(int routers) {
-        double perProcessor = (double) routers / processors();
+        double perProcessor = Machine.routersPerProcessor(routers);
         return (int) Math.max(20, 10 * Math.ceil(11 * perProcessor * perProcessor));
-    }
-
-    /** Maven sets the processor count of a test's JVM, which can therefore exceed that of the machine. */
-    private static int processors() {
-        int reported = Runtime.getRuntime().availableProcessors();
-        if (!OS.LINUX.isCurrentOs()) {
-            return reported;
-        }
-        return Math.min(reported, Integer.parseInt(Command.run("nproc").strip()));
     }
 
     private static Path scratch(Path checkout) {
@@ -137,9 +131,12 @@ record RunPlan(
         return plant.map(bug -> bug.invariant().equals("I35")).orElse(true);
     }
 
-    /** Returns whether the routers purge their files after each erasure. A short run would spend too much of its time on that. */
+    /**
+     * Returns whether the routers purge their files after each erasure. A purge rewrites all tables, so a short run or one with a rate would
+     * spend too much of its time on that.
+     */
     boolean purges() {
-        return plant.isEmpty() && time.compareTo(Duration.ofMinutes(1)) >= 0;
+        return plant.isEmpty() && rate == 0 && time.compareTo(Duration.ofMinutes(1)) >= 0;
     }
 
     /** Returns the command that repeats this run. */
@@ -147,7 +144,7 @@ record RunPlan(
         return "tests-integration/torture --seconds " + time.toSeconds() + " --seed " + seed + " --nodes "
                 + (routers - listeners) + (listeners > 0 ? " --listeners " + listeners : "")
                 + " --clients " + cast.clients() + " --peers " + cast.peersPerClient() + " --groups " + cast.groups()
-                + " --pace-ms " + paceMs
+                + " --pace-ms " + paceMs + (rate > 0 ? " --rate " + rate : "")
                 + (roundTrip.isZero() ? "" : " --round-trip-ms " + roundTrip.toMillis())
                 + history.map(kept -> " --history-seconds " + kept.toSeconds()).orElse("")
                 + (faults.isEmpty() ? " --faults none" : " --faults " + String.join(",", faults))

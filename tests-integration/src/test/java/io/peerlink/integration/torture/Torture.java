@@ -54,13 +54,22 @@ public final class Torture implements Callable<Integer> {
                     "shortest pause between a peer's requests (default: 20 or more, by the routers per processor; 10 with a plant)")
     private @Nullable Integer paceMs;
 
+    @Option(
+            names = "--rate",
+            description =
+                    "further messages per second; between faults, half must be acknowledged and all routers must catch up")
+    private int rate;
+
     @Option(names = "--round-trip-ms", description = "round-trip time between routers (default 0)")
     private int roundTripMs;
 
     @Option(names = "--history-seconds", description = "retention.history, so that the routers trim during the run")
     private @Nullable Integer historySeconds;
 
-    @Option(names = "--faults", split = ",", description = "names, or 'none'; default: all that can happen here")
+    @Option(
+            names = "--faults",
+            split = ",",
+            description = "names, or 'none'; default: all that can happen here, or fewer with --rate")
     private @Nullable List<String> faults;
 
     @Option(names = "--plant", description = "plants this bug; the run must fail then")
@@ -133,6 +142,9 @@ public final class Torture implements Callable<Integer> {
     }
 
     private RunPlan plan() {
+        if (rate < 0) {
+            throw new IllegalArgumentException("--rate must not be negative");
+        }
         Optional<Plant> bug = Optional.ofNullable(plant).map(name -> Plant.named(module(), name));
         RunPlan usual = bug.map(found -> RunPlan.planted(checkout, found, found.patience(), seed))
                 .orElseGet(() -> RunPlan.unplanted(checkout, seed));
@@ -153,11 +165,12 @@ public final class Torture implements Callable<Integer> {
                         groups != null ? groups : cast.groups(),
                         cast.hasQueue()),
                 paceMs != null ? paceMs : bug.isPresent() ? usual.paceMs() : RunPlan.suitablePaceMs(routers),
+                rate,
                 Duration.ofMillis(roundTripMs),
                 historySeconds != null ? Optional.of(Duration.ofSeconds(historySeconds)) : usual.history(),
                 faults != null
                         ? faults.stream().filter(name -> !name.equals("none")).toList()
-                        : usual.faults(),
+                        : rate > 0 && bug.isEmpty() ? FaultCatalogue.UNDER_LOAD : usual.faults(),
                 bug);
     }
 }

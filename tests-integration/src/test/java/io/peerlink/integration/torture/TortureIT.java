@@ -94,6 +94,7 @@ final class TortureIT {
                 0,
                 minute.cast(),
                 RunPlan.suitablePaceMs(minute.routers()),
+                0,
                 Duration.ZERO,
                 history,
                 faults,

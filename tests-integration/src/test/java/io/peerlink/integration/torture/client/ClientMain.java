@@ -1,8 +1,11 @@
 package io.peerlink.integration.torture.client;
 
 import io.peerlink.client.identity.Identity;
+import io.peerlink.integration.torture.history.Event;
 import io.peerlink.integration.torture.history.HistoryWriter;
+import io.peerlink.integration.torture.history.Kind;
 import io.peerlink.integration.torture.history.Names;
+import io.peerlink.integration.torture.history.Op;
 import io.peerlink.integration.torture.history.Protocol;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -15,6 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.LockSupport;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -57,12 +61,16 @@ public final class ClientMain implements Runnable {
     @Option(names = "--pace-ms", required = true)
     private int paceMs;
 
+    @Option(names = "--rate", required = true)
+    private int rate;
+
     @Option(names = "--queue", required = true, arity = "1")
     private boolean hasQueue;
 
     private final Life.SlowDown slowDown = new Life.SlowDown();
     private final List<Performance> performances = new ArrayList<>();
     private Optional<Attacker> attacker = Optional.empty();
+    private final LongAdder acknowledged = new LongAdder();
     private final JobHold hold = new JobHold();
     private Optional<JobWorker> worker = Optional.empty();
     private Optional<HttpJobWorker> httpWorker = Optional.empty();
@@ -81,7 +89,8 @@ public final class ClientMain implements Runnable {
                 seed,
                 runId,
                 new ClientSettings.Cast(clients, peers, groups, hasQueue),
-                paceMs);
+                paceMs,
+                rate);
         Recollection past = new Recollection(directory, number);
         HistoryWriter history = new HistoryWriter(past.nextFile());
         RouterRoles roles = RouterRoles.watch(settings.servers());
@@ -103,7 +112,7 @@ public final class ClientMain implements Runnable {
 
     private Performance performance(
             ClientSettings settings, Recollection past, HistoryWriter history, RouterRoles roles, int peer) {
-        Chronicle chronicle = new Chronicle(history::append, number, peer);
+        Chronicle chronicle = new Chronicle(event -> record(history, event), number, peer);
         int lastLife = past.lastLife(peer);
         if (Protocol.ofPeer(peer) == Protocol.HTTP) {
             HttpApi api = new HttpApi(settings, roles, chronicle);
@@ -116,6 +125,13 @@ public final class ClientMain implements Runnable {
                 slowDown,
                 roles);
         return new Performance(new SdkPlayer(peer, settings, peerState, lastLife), settings, lastLife);
+    }
+
+    private void record(HistoryWriter history, Event event) {
+        history.append(event);
+        if (event.kind() == Kind.OK && event.op() == Op.SEND) {
+            acknowledged.increment();
+        }
     }
 
     private void runCommand() {
@@ -153,6 +169,9 @@ public final class ClientMain implements Runnable {
             case "stop-work" -> {
                 worker.ifPresent(JobWorker::stop);
                 httpWorker.ifPresent(HttpJobWorker::stop);
+            }
+            case "acknowledged" -> {
+                return acknowledged.sum();
             }
             case "slow" -> slowDown.set(value);
             case "storm" -> {

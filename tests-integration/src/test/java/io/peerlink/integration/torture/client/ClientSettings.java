@@ -1,8 +1,10 @@
 package io.peerlink.integration.torture.client;
 
+import io.peerlink.integration.torture.history.Protocol;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /**
  * The settings of a client process.
@@ -15,6 +17,7 @@ import java.util.List;
  * @param runId stamped into every body
  * @param cast the numbers of participants
  * @param paceMs a peer's pause between two requests
+ * @param rate the messages per second that all peers of the run send in addition
  */
 public record ClientSettings(
         int client,
@@ -24,7 +27,20 @@ public record ClientSettings(
         long seed,
         long runId,
         Cast cast,
-        int paceMs) {
+        int paceMs,
+        int rate) {
+    /** Returns a peer's share of the rate. An HTTP peer has none, because it makes one request at a time. */
+    double rateOf(int peer) {
+        long senders = IntStream.range(0, cast.peers())
+                .filter(ClientSettings::hasSession)
+                .count();
+        return hasSession(peer) ? (double) rate / senders : 0;
+    }
+
+    private static boolean hasSession(int peer) {
+        return Protocol.ofPeer(peer) != Protocol.HTTP;
+    }
+
     /** Returns a workload's pause between two requests: its usual one, or the peers' pause if that is longer. */
     Duration paced(Duration usual) {
         return Duration.ofMillis(Math.max(usual.toMillis(), paceMs));

@@ -16,6 +16,7 @@ import java.time.Instant;
 import java.util.Set;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 
 /**
@@ -26,11 +27,14 @@ public final class JobProducer implements AutoCloseable {
     static final Duration SHORT_TTL = Duration.ofSeconds(1);
 
     private static final Duration PACE = Duration.ofMillis(200);
+    /** The jobs of an order key run one at a time. At a high latency, their backlog would otherwise grow for the whole run. */
+    private static final int BACKLOG_MAX = 60;
 
     private final PeerLinkClient client;
     private final HistoryWriter history;
     private final Duration pace;
     private final Set<Long> receipted = ConcurrentHashMap.newKeySet();
+    private final AtomicInteger acknowledged = new AtomicInteger();
     private final Thread thread = new Thread(this::produce, "job-producer");
     private volatile boolean stopping;
 
@@ -67,6 +71,7 @@ public final class JobProducer implements AutoCloseable {
             job = key == 0 ? job : job.withOrderKey("key-" + key);
             client.sendAsync(type.hasShortTtl() ? job.withTtl(SHORT_TTL) : job).whenComplete((sent, failure) -> {
                 if (sent != null) {
+                    acknowledged.incrementAndGet();
                     history.append(JobEvents.sent(sent.id().sequence(), key, cancels));
                     if (cancels) {
                         client.cancel(sent.id());
@@ -75,7 +80,9 @@ public final class JobProducer implements AutoCloseable {
                     System.err.println("a job was not acknowledged: " + failure);
                 }
             });
-            LockSupport.parkNanos(pace.toNanos());
+            do {
+                LockSupport.parkNanos(pace.toNanos());
+            } while (!stopping && acknowledged.get() - receipted.size() >= BACKLOG_MAX);
         }
     }
 

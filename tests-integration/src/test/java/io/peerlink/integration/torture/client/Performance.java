@@ -89,6 +89,7 @@ final class Performance implements Runnable {
 
     @Override
     public void run() {
+        RateSender sender = new RateSender(player, settings, home());
         while (!stopping) {
             try {
                 if (storm.get()) {
@@ -97,12 +98,12 @@ final class Performance implements Runnable {
                 } else {
                     act(random.nextInt(1_000));
                 }
+                sender.sendFor(Duration.ofMillis(settings.paceMs()));
             } catch (PeerLinkException e) {
                 // There was no leader for a minute. The harness reports that separately, so keep retrying until
                 // stopped.
                 LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(FLEET_MS));
             }
-            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(settings.paceMs()));
         }
     }
 

@@ -20,14 +20,17 @@ import org.jspecify.annotations.Nullable;
  * A peer that uses the Java SDK, over gRPC or a WebSocket. Outcomes, messages and receipts arrive on the SDK's threads.
  */
 final class SdkPlayer implements Player {
-    private static final int OUTSTANDING_MAX = 64;
+    /** The sends that may be outstanding. A peer with a rate may have those of two seconds. */
+    private static final int WINDOW_MIN = 64;
+
     private static final int HISTORY_PAGE = 1_000;
     private static final Duration DRAIN_LIMIT = Duration.ofSeconds(5);
 
     private final int number;
     private final ClientSettings settings;
     private final Life.PeerState peerState;
-    private final Semaphore outstanding = new Semaphore(OUTSTANDING_MAX);
+    private final int window;
+    private final Semaphore outstanding;
     private final Set<Integer> groups = new TreeSet<>();
     private int lastLife;
     private @Nullable Life life;
@@ -37,6 +40,8 @@ final class SdkPlayer implements Player {
         this.settings = settings;
         this.peerState = peerState;
         this.lastLife = lastLife;
+        this.window = Math.max(WINDOW_MIN, (int) (2 * settings.rateOf(number)));
+        this.outstanding = new Semaphore(window);
     }
 
     @Override
@@ -172,7 +177,7 @@ final class SdkPlayer implements Player {
         depart(true);
         arrive();
         var attachment = client().attachment();
-        boolean quiet = outstanding.availablePermits() == OUTSTANDING_MAX
+        boolean quiet = outstanding.availablePermits() == window
                 && attachment.isPresent()
                 && attachment.get().inbox().cursor() == attachment.get().inbox().head();
         client().drain(DRAIN_LIMIT);

@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 
 /** A file system for one run, mounted under the temporary directory. Its name contains this process's id. */
 public final class Disk implements AutoCloseable {
-    private static final String IMAGE_SIZE = "4G";
+    private static final String IMAGE_SIZE = "16G";
     /** Calls EXT4_IOC_SHUTDOWN without flushing the journal. All unsynced data is lost, as in a power failure. */
     private static final String CUT =
             "my $flag = pack('I', 2); open(F, '<', $ARGV[0]) or die $!; ioctl(F, 0x8004587D, $flag) or die $!;";

@@ -51,6 +51,7 @@ public final class ClientProcesses implements AutoCloseable {
                 "--peers", String.valueOf(settings.cast().peersPerClient()),
                 "--groups", String.valueOf(settings.cast().groups()),
                 "--queue", String.valueOf(settings.cast().hasQueue()),
+                "--rate", String.valueOf(settings.rate()),
                 "--pace-ms", String.valueOf(settings.paceMs())));
         return words;
     }

@@ -44,7 +44,8 @@ final class DiskFull implements Fault {
     public void inject(Stage stage, Random random) {
         LocalRouter chosen = random.nextBoolean() ? stage.leader() : stage.anyRouter(random);
         chosen.kill();
-        Disk disk = stage.ground().smallDisk(size(chosen.data()) + ROOM);
+        // The router may have to receive a checkpoint before the disk is filled.
+        Disk disk = stage.ground().smallDisk(2 * size(chosen.data()) + ROOM);
         victim = chosen;
         stage.mayHalt().add(chosen);
         small = disk;

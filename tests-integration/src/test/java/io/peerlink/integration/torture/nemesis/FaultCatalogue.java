@@ -49,7 +49,20 @@ public final class FaultCatalogue {
             new PauseRouter(Victims.ANY),
             new DamagedCheckpoint(),
             new PartitionDuringAdd(),
-            new NarrowLink());
+            new NarrowLink(),
+            new TransferLeader());
+
+    /** The default faults of a run with a rate. None of them overlaps another. */
+    public static final List<String> UNDER_LOAD = List.of(
+            "kill-leader",
+            "kill-follower",
+            "pause-leader",
+            "pause-follower",
+            "partition-leader",
+            "partition-one-way",
+            "transfer-leader",
+            "power-cut",
+            "disk-full");
 
     /** The faults that can begin and end while the cluster is unavailable. */
     static final Set<String> OVERLAPPING = Set.of("kill-any", "pause-any");

@@ -28,12 +28,7 @@ record LaggingFollower(LocalRouter router, long known) {
     /** Kills the follower, and returns when the others have purged their logs. */
     static LaggingFollower make(Stage stage, LocalRouter follower) {
         follower.kill();
-        long known = Waiting.value(
-                        "the leader tells its commit index",
-                        Stage.RECOVERY_LIMIT,
-                        () -> stage.cluster().info(stage.leader(), false))
-                .log()
-                .committed();
+        long known = stage.leaderInfo().log().committed();
         dropLog(stage, stage.others(follower), known);
         return new LaggingFollower(follower, known);
     }

@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
  */
 public final class Nemesis {
     /** The effect of some faults is that a router has caught up. */
-    private static final Duration VERIFY_LIMIT = Stage.RECOVERY_LIMIT;
+    private static final Duration VERIFY_LIMIT = Duration.ofSeconds(40);
 
     /** Longer than I35 lets a router stay ready without a read barrier. */
     private static final Duration SUSPICION_LIMIT = Duration.ofSeconds(40);
@@ -52,10 +52,10 @@ public final class Nemesis {
     }
 
     /**
-     * Injects faults for the given time, and returns after healing the last. {@code inBetween} runs before each fault, and may throw to end
-     * the run.
+     * Injects faults for the given time, and returns after healing the last. {@code inBetween} runs before each fault, and {@code healed} runs
+     * after each. Both may throw to end the run.
      */
-    public void injectFaults(Duration time, Runnable inBetween) {
+    public void injectFaults(Duration time, Runnable inBetween, Runnable healed) {
         long end = System.nanoTime() + time.toNanos();
         List<Fault> deck = new ArrayList<>();
         while (System.nanoTime() < end) {
@@ -78,6 +78,7 @@ public final class Nemesis {
                     "fault %s: %d ms%n",
                     active.stream().map(Fault::name).collect(Collectors.joining(" + ")),
                     (System.nanoTime() - start) / 1_000_000);
+            healed.run();
         }
     }
 
@@ -86,12 +87,13 @@ public final class Nemesis {
         int number = FaultCatalogue.number(fault);
         write(Kind.FAULT, number);
         fault.inject(stage, random);
-        if (!Waiting.isMetWithin(VERIFY_LIMIT, () -> {
+        Duration limit = stage.scaled(VERIFY_LIMIT);
+        if (!Waiting.isMetWithin(limit, () -> {
             stage.checkBystanders();
             return fault.verify(stage);
         })) {
             fault.heal(stage);
-            throw new Waiting.WaitTimeoutException("fault " + fault.name() + " shows its effect", VERIFY_LIMIT);
+            throw new Waiting.WaitTimeoutException("fault " + fault.name() + " shows its effect", limit);
         }
         write(Kind.VERIFIED, number);
         Duration hold = fault.hold(random);

@@ -2,7 +2,9 @@ package io.peerlink.integration.torture.nemesis;
 
 import io.peerlink.cli.local.LocalCluster;
 import io.peerlink.cli.local.LocalRouter;
+import io.peerlink.client.admin.RouterInfo;
 import io.peerlink.integration.torture.environment.Environment;
+import io.peerlink.integration.torture.environment.Machine;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -23,12 +25,19 @@ public record Stage(
     /** The time within which a healed cluster must be available. */
     public static final Duration RECOVERY_LIMIT = Duration.ofSeconds(60);
 
-    /** The routers share one machine's processors, so each adds this time to the limit for a restart. */
-    private static final Duration START_TIME = Duration.ofSeconds(10);
+    /** Scales a time limit by the routers per processor. */
+    Duration scaled(Duration strict) {
+        return Machine.scaled(strict, cluster.routers().size());
+    }
 
     /** Waits for a ready leader, and returns it. */
     LocalRouter leader() {
         return Waiting.value("a leader is elected", RECOVERY_LIMIT, cluster::leader);
+    }
+
+    /** Waits for a ready leader, and returns its status. */
+    RouterInfo leaderInfo() {
+        return Waiting.value("the leader tells its status", RECOVERY_LIMIT, () -> cluster.info(leader(), false));
     }
 
     /** All routers but this one. */
@@ -86,7 +95,7 @@ public record Stage(
         cluster.start();
         Waiting.until(
                 "all routers follow a leader",
-                RECOVERY_LIMIT.plus(START_TIME.multipliedBy(cluster.routers().size())),
+                scaled(RECOVERY_LIMIT),
                 () -> cluster.leader().isPresent()
                         && cluster.routers().stream()
                                 .allMatch(router -> cluster.info(router, false)
