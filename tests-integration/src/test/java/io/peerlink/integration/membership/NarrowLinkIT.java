@@ -53,6 +53,7 @@ final class NarrowLinkIT {
                 }
                 long term = CLUSTER.info(leader).term();
                 int logged = Files.readString(slow.log()).length();
+                long carriedAtStart = link.forwardedBytes();
                 slow.start();
                 // Until the leader has found the end of the follower's log, the follower can reject entries.
                 await("the follower accepts entries").until(() -> applied(slow) >= beforeBodies);
@@ -69,6 +70,9 @@ final class NarrowLinkIT {
                                         CLUSTER.info(leader).log().committed()));
 
                 assertThat(link.forwardedBytes() - carriedBefore).isLessThan(written.get() * 12 / 10);
+                assertThat(link.forwardedBytes() - carriedAtStart)
+                        .as("all bytes, which may include one rejected entry")
+                        .isLessThan((written.get() + bodyBytes) * 12 / 10);
                 assertThat(CLUSTER.info(leader).term()).isEqualTo(term);
                 assertThat(Files.readString(slow.log()).substring(logged)).doesNotContain("starting an election");
                 timer.shutdown();

@@ -130,9 +130,12 @@ final class RealPrometheus {
                 .orElseThrow();
     }
 
-    /** A scrape times out after a second here, so a short pause of a router makes an alert pending until the next scrape. */
-    private void awaitInactive(String alert) {
+    /** A scrape times out after a second here, so a short pause of a router makes an alert pending until the next scrape. It must never fire. */
+    private void awaitInactive(String alert) throws IOException, InterruptedException {
         await(alert).untilAsserted(() -> assertThat(stateOf(alert)).isEqualTo("inactive"));
+        assertThat(query("ALERTS{alertname=\"" + alert + "\", alertstate=\"firing\"}[1h]"))
+                .as("the times at which %s has fired", alert)
+                .isEmpty();
     }
 
     @Test
