@@ -22,13 +22,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.function.ToLongFunction;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -115,31 +113,9 @@ final class RollingUpgrade {
         for (Map.Entry<Path, Process> load : loads.entrySet()) {
             finishLoad(load.getKey(), load.getValue());
         }
-        List<RouterInfo.StateDigest> digests = await("digests of the same entry")
-                .atMost(LONG_PATIENCE)
-                .until(this::digestsBetweenTicks, found -> agree(found, RouterInfo.StateDigest::index));
-        assertThat(digests).containsOnly(digests.get(0));
-        for (LocalRouter router : cluster.routers()) {
-            assertThat(Files.readString(router.log()))
-                    .doesNotContain(
-                            "differs from the majority", "not that of any majority", "does not match any majority");
-        }
-    }
-
-    /** An idle follower applies each tick one heartbeat after the leader. A digest takes seconds, so this waits for the followers first. */
-    private List<RouterInfo.StateDigest> digestsBetweenTicks() {
-        await("equal applied indexes")
-                .until(
-                        () -> cluster.routers().stream().map(this::log).toList(),
-                        logs -> agree(logs, RouterInfo.LogState::applied));
-        List<RouterInfo.StateDigest> digests = new ArrayList<>();
-        cluster.digests().forEach(info -> info.digest().ifPresent(digests::add));
-        return digests;
-    }
-
-    private static <T> boolean agree(List<T> answers, ToLongFunction<T> index) {
-        long different = answers.stream().mapToLong(index).distinct().count();
-        return answers.size() == 3 && different == 1;
+        Replicas replicas = new Replicas(cluster);
+        replicas.assertEqualDigests();
+        replicas.assertNoDivergenceLogged();
     }
 
     /** Release 0.1.0 has no relay. */
