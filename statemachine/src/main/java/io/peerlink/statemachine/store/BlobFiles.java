@@ -1,5 +1,8 @@
 package io.peerlink.statemachine.store;
 
+import java.io.File;
+import java.util.Arrays;
+import java.util.Comparator;
 import java.util.concurrent.atomic.AtomicLong;
 import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.MutableColumnFamilyOptions;
@@ -28,6 +31,7 @@ final class BlobFiles {
 
     private final RocksDB db;
     private final ColumnFamilyHandle family;
+    private final long collectedBytesMax;
 
     /** The share of the blob files, oldest first, whose rows a compaction moves. */
     private double collectedShare;
@@ -39,6 +43,11 @@ final class BlobFiles {
     private final AtomicLong largeBytes = new AtomicLong();
 
     BlobFiles(RocksDB db, ColumnFamilyHandle family) {
+        this(db, family, MOVED_BYTES_MAX);
+    }
+
+    BlobFiles(RocksDB db, ColumnFamilyHandle family, long collectedBytesMax) {
+        this.collectedBytesMax = collectedBytesMax;
         this.db = db;
         this.family = family;
     }
@@ -89,7 +98,7 @@ final class BlobFiles {
         long bytes = bytes();
         long garbage = garbageBytes();
         boolean collects = collectingAll || (garbage >= GARBAGE_BYTES_MIN && garbage >= bytes * GARBAGE_SHARE_MAX);
-        double share = collectingAll ? 1 : collects ? Math.min(1, (double) MOVED_BYTES_MAX / bytes) : 0;
+        double share = collectingAll ? 1 : collects ? boundedShare(bytes) : 0;
         if (share != collectedShare) {
             db.setOptions(
                     family,
@@ -100,6 +109,30 @@ final class BlobFiles {
             collectedShare = share;
         }
         return collects;
+    }
+
+    /** Returns a share that covers at most the bound. RocksDB multiplies it by the number of files, and rounds down. */
+    private double boundedShare(long bytes) throws RocksDBException {
+        long[] sizes = fileSizes();
+        int count = 0;
+        long room = collectedBytesMax;
+        while (count < sizes.length && sizes[count] <= room) {
+            room -= sizes[count++];
+        }
+        if (count == sizes.length) {
+            return 1;
+        }
+        // If the oldest files are small, their share would cover many large files once a compaction has freed them.
+        return Math.min((count + 0.5) / sizes.length, (double) collectedBytesMax / bytes);
+    }
+
+    /** Returns the sizes of the live blob files, oldest first. No other table has any. A file that was just deleted has the size 0. */
+    private long[] fileSizes() throws RocksDBException {
+        return db.getLiveFiles(false).files.stream()
+                .filter(name -> name.endsWith(".blob"))
+                .sorted(Comparator.comparingInt(String::length).thenComparing(Comparator.naturalOrder()))
+                .mapToLong(name -> new File(db.getName(), name).length())
+                .toArray();
     }
 
     /** While set, a compaction moves all live rows in its key range to new files, so that a full pass frees every older file. */
@@ -114,7 +147,12 @@ final class BlobFiles {
 
     /** Returns how many bytes the next compaction may write for garbage collection. */
     synchronized long movedBytesMax() throws RocksDBException {
-        long bytes = bytes();
-        return Math.min((long) (collectedShare * bytes), bytes - garbageBytes());
+        if (collectedShare == 0) {
+            return 0;
+        }
+        long[] sizes = fileSizes();
+        long collected =
+                Arrays.stream(sizes, 0, (int) (collectedShare * sizes.length)).sum();
+        return Math.min(collected, bytes() - garbageBytes());
     }
 }

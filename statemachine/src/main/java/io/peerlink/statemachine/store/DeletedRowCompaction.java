@@ -58,6 +58,10 @@ final class DeletedRowCompaction {
 
     /** Compacts the next key range, whether or not it is due. Returns the size of its input, or -1 if a copy would not fit. */
     long compactNext(long freeBytes) throws RocksDBException {
+        if (blobs != null) {
+            // The previous step changed the set of blob files.
+            blobs.adjustCollection();
+        }
         ColumnFamilyMetaData files = db.getColumnFamilyMetaData(family);
         byte[] first = next;
         byte[] last = endOfStep(files, first);
