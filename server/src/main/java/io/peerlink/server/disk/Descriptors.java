@@ -3,6 +3,7 @@ package io.peerlink.server.disk;
 import com.google.common.base.Throwables;
 import com.sun.management.UnixOperatingSystemMXBean;
 import java.lang.management.ManagementFactory;
+import java.util.regex.Pattern;
 
 /** The file descriptors of this process. */
 public final class Descriptors {
@@ -10,6 +11,10 @@ public final class Descriptors {
 
     /** With fewer free descriptors, a failure to open a file says nothing about the disk. */
     private static final int FREE_MIN = 8;
+
+    /** The messages of glibc and musl, and the JDK's own message for ENFILE and EMFILE. */
+    private static final Pattern SHORTAGE =
+            Pattern.compile("Too many open files|No file descriptors available|^errno: 2[34] ");
 
     private Descriptors() {}
 
@@ -41,7 +46,6 @@ public final class Descriptors {
     private static boolean namesShortage(Throwable failure) {
         return Throwables.getCausalChain(failure).stream()
                 .map(cause -> String.valueOf(cause.getMessage()))
-                .anyMatch(message ->
-                        message.contains("Too many open files") || message.contains("No file descriptors available"));
+                .anyMatch(SHORTAGE.asPredicate());
     }
 }

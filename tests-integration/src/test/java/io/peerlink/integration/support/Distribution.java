@@ -1,8 +1,10 @@
 package io.peerlink.integration.support;
 
 import io.peerlink.integration.structure.Checkout;
+import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 
 /** Locates the assembled distribution. */
 public final class Distribution {
@@ -20,6 +22,22 @@ public final class Distribution {
             throw new IllegalStateException(home + " is missing: build with -pl bin -am package first");
         }
         return home;
+    }
+
+    /** Returns the command that runs a test class on the distribution's jars. */
+    public static List<String> java(Class<?> main, String jvmOption) {
+        String classPath = String.join(
+                File.pathSeparator,
+                checkout().resolve("tests-integration/target/test-classes").toString(),
+                home().resolve("lib/*").toString(),
+                home().resolve("lib/cli/*").toString());
+        return List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:TieredStopAtLevel=1",
+                jvmOption,
+                "-cp",
+                classPath,
+                main.getName());
     }
 
     /** Skips the test with a notice if the build omitted the archives, the SBOM and the class archives. */
