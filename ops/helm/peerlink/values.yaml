@@ -77,11 +77,12 @@ service:
 
 # A router is sized for 1.5 GB, and the limit adds headroom for network buffers. With another limit, the router sizes itself to it, unless
 # you set memory, or -Xmx in javaOptions. A CPU limit would lengthen pauses and cause elections.
+# Kubernetes refuses a request above the limit, so lower requests.memory together with limits.memory.
 resources:
   requests: {cpu: "1", memory: 1536Mi}
   limits: {memory: 2Gi}
 
-# PEERLINK_MEMORY, for routers with thousands of sessions: a whole number of Mi or Gi, from 1536Mi to 128Gi. Request as much in resources,
+# PEERLINK_MEMORY, the memory that a router is sized for: a whole number of Mi or Gi, from 512Mi to 128Gi. Request as much in resources,
 # with a limit a third higher. Helm prints a warning if this value exceeds the limit.
 memory: ""
 

@@ -85,8 +85,8 @@ peerlink {
 {{- define "peerlink.checkMemory" -}}
 {{- with .memory -}}
 {{- $mib := include "peerlink.mib" . | atoi -}}
-{{- if or (not (regexMatch "^[0-9]{1,6} ?[mMgG]i?[bB]?$" .)) (lt $mib 1536) (gt $mib 131072) -}}
-{{- fail (printf "%s must be a whole number of Mi or Gi, from 1536Mi to 128Gi, not %s" $.key .) -}}
+{{- if or (not (regexMatch "^[0-9]{1,6} ?[mMgG]i?[bB]?$" .)) (lt $mib 512) (gt $mib 131072) -}}
+{{- fail (printf "%s must be a whole number of Mi or Gi, from 512Mi to 128Gi, not %s" $.key .) -}}
 {{- end -}}
 {{- end -}}
 {{- end }}

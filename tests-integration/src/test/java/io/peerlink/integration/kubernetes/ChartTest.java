@@ -97,6 +97,7 @@ final class ChartTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
+                "memory=512Mi",
                 "memory=2048m",
                 "memory=3 GB,resources.limits.memory=3G",
                 "memory=3g,resources.limits.memory=3.5Gi",
@@ -134,7 +135,7 @@ final class ChartTest {
 
     @ParameterizedTest
     @CsvSource({
-        "memory=1Gi,from 1536Mi to 128Gi",
+        "memory=511Mi,from 512Mi to 128Gi",
         "'listeners=1,listenerMemory=2.5Gi',listenerMemory must be a whole number",
         "replicas=2,replicas",
         "listeners=7,must not exceed 9",
