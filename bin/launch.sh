@@ -150,6 +150,8 @@ find_runtime_options() {
   if [ "$major" -eq 25 ]; then
     RUNTIME_OPTIONS+=(-XX:+UnlockDiagnosticVMOptions -XX:-AOTAdapterCaching)
   fi
+  # A training run must not build on the archives that it replaces.
+  [ -z "${CLASS_ARCHIVE_TRAINING:-}" ] || return 0
   # The JVM refuses to start with options for both an AOT cache and a class archive.
   case "${2:-} ${PEERLINK_JAVA_OPTS:-} ${JDK_JAVA_OPTIONS:-} ${JAVA_TOOL_OPTIONS:-}" in
     *-XX:AOT*) return ;;
@@ -185,38 +187,40 @@ purpose_options() {
 # AOT cache, which also holds the JIT compiler's profiles. The command line's archive is static, because a dynamic one would omit picocli,
 # whose class files are too old.
 create_class_archives() {
-  local lib=$PEERLINK_HOME/lib output archive java
+  local lib=$PEERLINK_HOME/lib output archive=peerlink-server.jsa other=peerlink-server.aot java
   if [ ! -w "$lib" ]; then
     echo "error: cannot write to $lib" >&2
     echo "hint: run this command as the user that installed PeerLink" >&2
     return 1
   fi
-  rm -f "$lib/peerlink.jsa" "$lib/peerlink-server.jsa" "$lib/peerlink-server.aot"
-  archive=$lib/peerlink-server.jsa
   if [ "$major" -ge 25 ]; then
-    archive=$lib/peerlink-server.aot
+    archive=peerlink-server.aot other=peerlink-server.jsa
   fi
-  find_runtime_options peerlink
+  CLASS_ARCHIVE_TRAINING=1 find_runtime_options peerlink
   # The training run starts routers of its own, which must not see the settings of a real one. The JVM options match bin/peerlink's.
-  java=(env -i PATH="$PATH" JAVA_HOME="${JAVA_HOME:-}" LANG="${LANG:-}" LC_ALL="${LC_ALL:-}"
+  java=(env -i CLASS_ARCHIVE_TRAINING=1 PATH="$PATH" JAVA_HOME="${JAVA_HOME:-}" LANG="${LANG:-}" LC_ALL="${LC_ALL:-}"
     "$JAVA" -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmx1g ${RUNTIME_OPTIONS[@]+"${RUNTIME_OPTIONS[@]}"} -cp "$lib/*:$lib/cli/*")
   if ! output=$(
     exec 2>&1
     lists=$(mktemp -d) || exit
-    trap 'rm -rf "$lists"' EXIT
+    # A JVM can crash on an incomplete archive, so both archives get their names only when they are complete.
+    staged=$lib/.archives.new
+    trap 'rm -rf "$lists" "$staged"' EXIT
+    rm -rf "$staged" && mkdir "$staged" || exit
     "${java[@]}" -Djava.io.tmpdir="$lists" -Xlog:disable -XX:DumpLoadedClassList="$lists/loaded" -Dpeerlink.log.command=true \
-      io.peerlink.cli.CdsTrainingRun "$PEERLINK_HOME" "$archive" || exit
+      io.peerlink.cli.CdsTrainingRun "$PEERLINK_HOME" "$staged/$archive" || exit
     # Archiving these lambdas would link many of picocli's classes, and the JVM omits an old class that is linked.
-    grep -v '^@lambda-proxy .*picocli/' "$lists/loaded" > "$lists/archived"
-    "${java[@]}" -Xshare:dump -XX:SharedClassListFile="$lists/archived" -XX:SharedArchiveFile="$lib/peerlink.jsa"
-  ) || [ ! -f "$lib/peerlink.jsa" ] || [ ! -f "$archive" ]; then
-    # A JVM can crash on an incomplete archive.
-    rm -f "$lib/peerlink.jsa"
+    grep -v '^@lambda-proxy .*picocli/' "$lists/loaded" > "$lists/archived" || exit
+    "${java[@]}" -Xshare:dump -XX:SharedClassListFile="$lists/archived" -XX:SharedArchiveFile="$staged/peerlink.jsa" || exit
+    # A router creates files for its own user only.
+    chmod 444 "$staged/peerlink.jsa" "$staged/$archive" || exit
+    mv -f "$staged/peerlink.jsa" "$staged/$archive" "$lib"
+  ); then
     printf '%s\n' "$output" | tail -n 20 >&2
-    echo "error: cannot create the class archives; PeerLink works without them, but starts more slowly" >&2
+    echo "error: cannot create the class archives in $lib; any previous archives remain" >&2
+    echo "hint: check the free disk space; PeerLink also works without the archives, but starts more slowly" >&2
     return 1
   fi
-  # A router creates files for its own user only.
-  chmod 444 "$lib/peerlink.jsa" "$archive"
+  rm -f "$lib/$other"
   echo "Created the class archives in $lib"
 }

@@ -1,5 +1,5 @@
 // The entry `peerlink/file-store`. It is separate from the main entry, because it needs Node.js.
-import { appendFileSync, existsSync, readFileSync, renameSync, writeFileSync } from "node:fs";
+import { appendFileSync, existsSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 
 const HEADER = "peerlink follow 1";
 const ENTRY = /^([!-~]+) ([ -~]*);$/;
@@ -46,7 +46,11 @@ export class FileStore {
     const lines = this.#lines;
     // If the append fails, the file may end with a part of the line, so the next write rewrites it.
     this.#lines = Infinity;
-    appendFileSync(this.#path, `${key} ${value};\n`);
+    try {
+      appendFileSync(this.#path, `${key} ${value};\n`);
+    } catch (error) {
+      throw this.#named(error);
+    }
     this.#lines = lines + 1;
     this.#values.set(key, value);
   }
@@ -58,8 +62,23 @@ export class FileStore {
 
   #rewrite() {
     const lines = [...this.#values].map(([key, value]) => `${key} ${value};\n`);
-    writeFileSync(`${this.#path}.new`, `${HEADER}\n${lines.join("")}`, { flush: true });
-    renameSync(`${this.#path}.new`, this.#path);
+    const temporary = `${this.#path}.new`;
+    try {
+      writeFileSync(temporary, `${HEADER}\n${lines.join("")}`, { flush: true });
+      renameSync(temporary, this.#path);
+    } catch (error) {
+      rmSync(temporary, { force: true });
+      throw this.#named(error);
+    }
     this.#lines = lines.length;
+  }
+
+  /**
+   * Adds the path, which Node.js omits from the error of a write.
+   * @param {unknown} error
+   */
+  #named(error) {
+    if (error instanceof Error) error.message = `cannot write ${this.#path}: ${error.message}`;
+    return error;
   }
 }

@@ -3,7 +3,8 @@
 import os
 import re
 import sys
-from collections.abc import Iterable
+from collections.abc import Iterable, Iterator
+from contextlib import contextmanager
 from pathlib import Path
 from typing import Protocol
 
@@ -54,7 +55,7 @@ class FileStore:
             self._rewrite()
         # If the append fails, the file may end with a part of the line, so the next write rewrites it.
         lines, self._lines = self._lines, sys.maxsize
-        with self._path.open("ab") as file:
+        with self._named_errors(), self._path.open("ab") as file:
             file.write(f"{key} {value};\n".encode("ascii"))
         self._lines = lines + 1
         self._values[key] = value
@@ -64,10 +65,22 @@ class FileStore:
 
     def _rewrite(self) -> None:
         temporary = self._path.with_name(self._path.name + ".new")
-        with temporary.open("w", encoding="ascii", newline="\n") as file:
-            file.write(_HEADER + "\n")
-            file.writelines(f"{key} {value};\n" for key, value in self._values.items())
-            file.flush()
-            os.fsync(file.fileno())
-        temporary.replace(self._path)
+        try:
+            with self._named_errors(), temporary.open("w", encoding="ascii", newline="\n") as file:
+                file.write(_HEADER + "\n")
+                file.writelines(f"{key} {value};\n" for key, value in self._values.items())
+                file.flush()
+                os.fsync(file.fileno())
+            temporary.replace(self._path)
+        finally:
+            temporary.unlink(missing_ok=True)
         self._lines = len(self._values)
+
+    @contextmanager
+    def _named_errors(self) -> Iterator[None]:
+        """Adds the path, which Python omits from the error of a write."""
+        try:
+            yield
+        except OSError as error:
+            error.filename = error.filename or str(self._path)
+            raise

@@ -1,7 +1,6 @@
 package io.peerlink.client;
 
-import io.peerlink.client.home.DurableFiles;
-import java.io.BufferedOutputStream;
+import io.peerlink.client.home.FileReplacement;
 import java.io.BufferedReader;
 import java.io.FileOutputStream;
 import java.io.IOException;
@@ -53,7 +52,10 @@ public final class FileFollowStore implements FollowStore, AutoCloseable {
         try {
             FileFollowStore store = new FileFollowStore(
                     file,
-                    FileChannel.open(sibling(file, ".lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE));
+                    FileChannel.open(
+                            file.resolveSibling(file.getFileName() + ".lock"),
+                            StandardOpenOption.CREATE,
+                            StandardOpenOption.WRITE));
             try {
                 store.acquire();
                 store.load();
@@ -98,17 +100,12 @@ public final class FileFollowStore implements FollowStore, AutoCloseable {
 
     private OutputStream rewrite() throws IOException {
         closeAppends();
-        Path temporary = sibling(file, ".new");
-        try (FileOutputStream raw = new FileOutputStream(temporary.toFile());
-                OutputStream out = new BufferedOutputStream(raw)) {
+        FileReplacement.replace(file, out -> {
             out.write((HEADER + "\n").getBytes(StandardCharsets.US_ASCII));
             for (Map.Entry<String, String> entry : values.entrySet()) {
                 out.write(line(entry.getKey(), entry.getValue()));
             }
-            out.flush();
-            raw.getFD().sync();
-        }
-        DurableFiles.move(temporary, file);
+        });
         lines = values.size();
         OutputStream opened = new FileOutputStream(file.toFile(), true);
         appends = opened;
@@ -166,10 +163,6 @@ public final class FileFollowStore implements FollowStore, AutoCloseable {
 
     private static byte[] line(String key, String value) {
         return (key + " " + value + ";\n").getBytes(StandardCharsets.US_ASCII);
-    }
-
-    private static Path sibling(Path file, String suffix) {
-        return file.resolveSibling(file.getFileName() + suffix);
     }
 
     private static UncheckedIOException failed(Path file, IOException cause) {

@@ -2,6 +2,7 @@ package io.peerlink.cli.error;
 
 import io.peerlink.client.ErrorCategory;
 import io.peerlink.client.PeerLinkException;
+import java.nio.file.FileSystemException;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 
@@ -27,6 +28,9 @@ public record Failure(ExitCode exitCode, String code, String message, String hin
         }
         if (cause instanceof IllegalArgumentException usage) {
             return new Failure(ExitCode.USAGE, "USAGE", message(usage), "");
+        }
+        if (cause instanceof FileSystemException file && file.getReason() != null) {
+            return new Failure(ExitCode.FAILED, "FAILED", message(file), "check the path and the free disk space");
         }
         return new Failure(ExitCode.FAILED, "FAILED", cause.toString(), "run with --debug for details");
     }

@@ -3,6 +3,7 @@ package io.peerlink.cli.tls;
 import io.peerlink.cli.error.CliException;
 import io.peerlink.cli.error.ExitCode;
 import io.peerlink.cli.files.OwnerOnly;
+import io.peerlink.client.home.FileReplacement;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -66,8 +67,11 @@ public final class ClusterCertificates {
         OwnerOnly.directory(directory);
         ClusterCertificates created =
                 new ClusterCertificates(directory, Authority.create("client"), Authority.create("raft"));
-        write(created.raft.own(), directory.resolve(RAFT_AUTHORITY), directory.resolve(RAFT_AUTHORITY_KEY));
-        write(created.clients.own(), directory.resolve(AUTHORITY), directory.resolve(AUTHORITY_KEY));
+        try (FileReplacement files = new FileReplacement()) {
+            stage(files, created.raft.own(), directory.resolve(RAFT_AUTHORITY), directory.resolve(RAFT_AUTHORITY_KEY));
+            stage(files, created.clients.own(), directory.resolve(AUTHORITY), directory.resolve(AUTHORITY_KEY));
+            files.commit();
+        }
         return created;
     }
 
@@ -130,21 +134,22 @@ public final class ClusterCertificates {
      * Writes the certificates and keys for a host's router.
      *
      * @param hosts the result of {@link #hostNames}
-     * @param replace true to replace existing certificates; each file is replaced atomically, and the old host names are kept
+     * @param replace true to replace existing certificates; a failed write replaces none, and the old host names are kept
      * @return the host's directory
      * @throws CliException CONFLICT if certificates exist and {@code replace} is false
      */
     public Path issue(List<String> hosts, Duration validity, boolean replace)
             throws IOException, GeneralSecurityException {
         Path host = directory.resolve(hosts.get(0));
-        if (!replace && Files.exists(host)) {
+        boolean isNew = !Files.exists(host);
+        if (!replace && !isNew) {
             throw new CliException(
                     ExitCode.CONFLICT,
                     "EXISTS",
                     host + " already exists",
                     "to renew, run: peerlink tls issue --replace " + directory + " " + String.join(",", hosts));
         }
-        if (!Files.exists(host)) {
+        if (isNew) {
             OwnerOnly.directory(host);
         } else if (!Files.isWritable(host)) {
             throw new CliException(
@@ -153,25 +158,35 @@ public final class ClusterCertificates {
                     host + " belongs to another user",
                     "run this as root; the files keep their owner");
         }
-        write(clients.own().certificate(), host.resolve(AUTHORITY));
-        write(raft.own().certificate(), host.resolve(RAFT_AUTHORITY));
         List<String> names = new ArrayList<>(hosts);
         if (Files.exists(host.resolve(CERTIFICATE))) {
             names.addAll(Authority.hosts(host.resolve(CERTIFICATE)));
         }
-        write(clients.issue(names, validity), host.resolve(CERTIFICATE), host.resolve(KEY));
-        write(raft.issue(names, validity), host.resolve(RAFT_CERTIFICATE), host.resolve(RAFT_KEY));
+        try (FileReplacement files = new FileReplacement()) {
+            stage(files, clients.own().certificate(), host.resolve(AUTHORITY));
+            stage(files, raft.own().certificate(), host.resolve(RAFT_AUTHORITY));
+            stage(files, clients.issue(names, validity), host.resolve(CERTIFICATE), host.resolve(KEY));
+            stage(files, raft.issue(names, validity), host.resolve(RAFT_CERTIFICATE), host.resolve(RAFT_KEY));
+            files.commit();
+        } catch (IOException e) {
+            // An empty directory would make the next attempt a conflict.
+            if (isNew && !Files.exists(host.resolve(AUTHORITY))) {
+                Files.delete(host);
+            }
+            throw e;
+        }
         return host;
     }
 
-    private static void write(Authority.Issued issued, Path certificate, Path key)
+    private static void stage(FileReplacement files, Authority.Issued issued, Path certificate, Path key)
             throws IOException, GeneralSecurityException {
-        PemFile.write(key, PemFile.KEY, issued.key().getEncoded());
-        write(issued.certificate(), certificate);
+        PemFile.stage(files, key, PemFile.KEY, issued.key().getEncoded());
+        stage(files, issued.certificate(), certificate);
     }
 
-    private static void write(X509Certificate certificate, Path file) throws IOException, GeneralSecurityException {
-        PemFile.write(file, PemFile.CERTIFICATE, certificate.getEncoded());
+    private static void stage(FileReplacement files, X509Certificate certificate, Path file)
+            throws IOException, GeneralSecurityException {
+        PemFile.stage(files, file, PemFile.CERTIFICATE, certificate.getEncoded());
     }
 
     /** Returns the configuration lines, under {@code peerlink}, that refer to a host's files. */

@@ -3,14 +3,16 @@ package io.peerlink.cli.tls;
 import io.peerlink.cli.error.CliException;
 import io.peerlink.cli.error.ExitCode;
 import io.peerlink.cli.files.OwnerOnly;
+import io.peerlink.client.home.FileReplacement;
+import io.peerlink.client.identity.SecretFile;
 import io.peerlink.text.UserText;
 import java.io.IOException;
 import java.io.Reader;
 import java.io.StringReader;
 import java.io.StringWriter;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import org.bouncycastle.util.io.pem.PemObject;
 import org.bouncycastle.util.io.pem.PemReader;
 import org.bouncycastle.util.io.pem.PemWriter;
@@ -22,19 +24,20 @@ final class PemFile {
 
     private PemFile() {}
 
-    /** Writes the file atomically. A new file is readable only by its owner. A replaced file keeps its owner and permissions. */
-    static void write(Path file, String label, byte[] der) throws IOException {
+    /** Stages the file. A new file is readable only by its owner. A replaced file keeps its owner and permissions. */
+    static void stage(FileReplacement files, Path file, String label, byte[] der) throws IOException {
         StringWriter text = new StringWriter();
         try (PemWriter writer = new PemWriter(text)) {
             writer.writeObject(new PemObject(label, der));
         }
-        Path temporary = OwnerOnly.file(file.resolveSibling("." + file.getFileName() + ".new"));
-        Files.writeString(temporary, text.toString());
+        Path temporary = files.stage(
+                file,
+                out -> out.write(text.toString().getBytes(StandardCharsets.US_ASCII)),
+                SecretFile.ownerOnly(file));
         if (Files.exists(file)) {
             // The router may run as a different user than the one who renews the certificate.
             OwnerOnly.copyPermissions(file, temporary);
         }
-        Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
     }
 
     /** Reads the first object of a file. */

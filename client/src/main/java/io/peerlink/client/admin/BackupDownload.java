@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import io.peerlink.client.ErrorCode;
 import io.peerlink.client.PeerLinkException;
 import io.peerlink.client.home.DurableFiles;
+import io.peerlink.client.home.FileReplacement;
 import io.peerlink.client.identity.SecretFile;
 import io.peerlink.protocol.v1.BackupHeader;
 import io.peerlink.protocol.v1.BackupPart;
@@ -56,9 +57,10 @@ final class BackupDownload {
                 throw invalidBackup(file.name() + " does not match its checksum after writing");
             }
         }
-        Path temporary = directory.resolve(MANIFEST + ".tmp");
-        SecretFile.writeSynced(temporary, info.json().getBytes(StandardCharsets.UTF_8));
-        DurableFiles.move(temporary, directory.resolve(MANIFEST));
+        FileReplacement.replace(
+                directory.resolve(MANIFEST),
+                out -> out.write(info.json().getBytes(StandardCharsets.UTF_8)),
+                SecretFile.ownerOnly(directory));
         DurableFiles.syncDirectory(directory);
         return info;
     }

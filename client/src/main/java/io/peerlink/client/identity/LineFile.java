@@ -3,10 +3,12 @@ package io.peerlink.client.identity;
 import io.peerlink.client.ErrorCode;
 import io.peerlink.client.PeerLinkException;
 import io.peerlink.client.home.DurableFiles;
+import io.peerlink.client.home.FileReplacement;
 import io.peerlink.text.UserText;
 import java.io.FileInputStream;
 import java.io.FileOutputStream;
 import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -162,7 +164,7 @@ public final class LineFile {
                     // Locking needs a channel, which an interrupt would close. Clear the interrupt, wait for the lock,
                     // and restore it later.
                     interrupted |= Thread.interrupted();
-                    try (FileChannel channel = open(sibling("lock"), true).getChannel()) {
+                    try (FileChannel channel = open(sibling("lock")).getChannel()) {
                         channel.lock();
                         return action.get();
                     } catch (IOException e) {
@@ -186,28 +188,37 @@ public final class LineFile {
     }
 
     /**
-     * Appends a line. If a crash left a partial last line, that line is terminated first.
+     * Appends a line. If a crash left a partial last line, that line is terminated first. A failed write is undone, so call this
+     * method within {@link #locked}.
      *
      * @param durable true to fsync the line
      * @throws PeerLinkException BAD_IDENTITY if the file cannot be written
      */
     public void append(String line, boolean durable) {
         boolean isNew = durable && !Files.exists(file);
-        try (FileOutputStream out = open(file, true)) {
-            out.write(((endsWithLine() ? "" : "\n") + line + "\n").getBytes(StandardCharsets.UTF_8));
+        try (FileOutputStream out = open(file)) {
+            long size = Files.size(file);
+            try {
+                out.write(((endsWithLine(size) ? "" : "\n") + line + "\n").getBytes(StandardCharsets.UTF_8));
+            } catch (IOException e) {
+                // A reader would take a part of the line for an entry, such as a peer's newest key.
+                try (RandomAccessFile torn = new RandomAccessFile(file.toFile(), "rw")) {
+                    torn.setLength(size);
+                }
+                throw e;
+            }
             if (durable) {
                 out.getFD().sync();
             }
             if (isNew) {
-                DurableFiles.syncDirectory(Objects.requireNonNull(file.getParent(), "an absolute path"));
+                DurableFiles.syncDirectory(directory());
             }
         } catch (IOException e) {
             throw bad("cannot be written", e);
         }
     }
 
-    private boolean endsWithLine() throws IOException {
-        long size = Files.size(file);
+    private boolean endsWithLine(long size) throws IOException {
         if (size == 0) {
             return true;
         }
@@ -223,22 +234,25 @@ public final class LineFile {
      * @throws PeerLinkException BAD_IDENTITY if the file cannot be written
      */
     public void replace(List<String> lines) {
-        Path next = sibling("new");
-        try (FileOutputStream out = open(next, false)) {
-            out.write((String.join("\n", lines) + "\n").getBytes(StandardCharsets.UTF_8));
-            out.getFD().sync();
-            DurableFiles.move(next, file);
+        byte[] content = (String.join("\n", lines) + "\n").getBytes(StandardCharsets.UTF_8);
+        try {
+            SecretFile.createDirectory(directory());
+            FileReplacement.replace(file, out -> out.write(content), SecretFile.ownerOnly(file));
         } catch (IOException e) {
             throw bad("cannot be written", e);
         }
     }
 
-    /** Opens a file for writing, creating it with mode 0600 if necessary. */
-    private FileOutputStream open(Path path, boolean append) throws IOException {
-        SecretFile.createDirectory(Objects.requireNonNull(file.getParent(), "an absolute path"));
+    private Path directory() {
+        return Objects.requireNonNull(file.getParent(), "an absolute path");
+    }
+
+    /** Opens a file for appending, creating it with mode 0600 if necessary. */
+    private FileOutputStream open(Path path) throws IOException {
+        SecretFile.createDirectory(directory());
         Set<StandardOpenOption> options = EnumSet.of(StandardOpenOption.CREATE, StandardOpenOption.WRITE);
         FileChannel.open(path, options, SecretFile.ownerOnly(path)).close();
-        return new FileOutputStream(path.toFile(), append);
+        return new FileOutputStream(path.toFile(), true);
     }
 
     /** Returns the exception for a problem with this file. */

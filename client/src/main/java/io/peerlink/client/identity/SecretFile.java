@@ -165,7 +165,7 @@ public final class SecretFile {
     }
 
     /** Returns the attributes for mode 0600, or none on a file system without POSIX permissions. */
-    static FileAttribute<?>[] ownerOnly(Path file) {
+    public static FileAttribute<?>[] ownerOnly(Path file) {
         return posix(file)
                 ? new FileAttribute<?>[] {PosixFilePermissions.asFileAttribute(OWNER_ONLY)}
                 : new FileAttribute<?>[0];

@@ -13,7 +13,7 @@ import java.util.Locale;
 import java.util.zip.CRC32C;
 
 /**
- * One cursor in one file, which is overwritten in place.
+ * One cursor in one file, which is overwritten in place because it changes with every message. A failed write is undone.
  *
  * <p>The first line is {@code sequence crc cluster peer}. The second line, {@code time crc cluster peer}, is absent if the entry's time is
  * unknown. There is no fsync: a process crash loses nothing that was written, and after a power cut a torn file fails its checksums and
@@ -66,8 +66,19 @@ public final class FileCursorStore implements CursorStore {
         byte[] bytes = text(clusterId, peer, position).getBytes(StandardCharsets.UTF_8);
         // A FileChannel would fail on an interrupted thread.
         try (RandomAccessFile open = new RandomAccessFile(file.toFile(), "rw")) {
-            open.write(bytes);
-            if (open.length() > bytes.length) {
+            long length = open.length();
+            byte[] overwritten = new byte[(int) Math.min(length, bytes.length)];
+            open.readFully(overwritten);
+            open.seek(0);
+            try {
+                open.write(bytes);
+            } catch (IOException e) {
+                open.setLength(length);
+                open.seek(0);
+                open.write(overwritten);
+                throw e;
+            }
+            if (length > bytes.length) {
                 open.setLength(bytes.length);
             }
         } catch (IOException e) {

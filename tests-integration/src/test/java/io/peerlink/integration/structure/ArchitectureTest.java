@@ -301,6 +301,23 @@ final class ArchitectureTest {
                         "org.rocksdb.."));
     }
 
+    /** These calls can truncate a file before its new content is safe. The exempt classes write only temporary files. */
+    @Test
+    void clientAndCommandLineReplaceFilesThroughFileReplacement() {
+        String truncating =
+                "java\\.nio\\.file\\.Files\\.(write|writeString|newOutputStream|newBufferedWriter|copy)\\(.*"
+                        + "|java\\.io\\.(FileOutputStream|FileWriter|PrintStream|PrintWriter)\\.<init>\\(java\\.(io\\.File|lang\\.String)\\b(?!.*boolean).*";
+        check(noClasses()
+                .that()
+                .resideInAnyPackage("io.peerlink.client..", "io.peerlink.cli..")
+                .and()
+                .haveNameNotMatching(".*\\.(FileReplacement|LocalCluster|BenchCluster|JwtIssuer)")
+                .should()
+                .callCodeUnitWhere(describe(
+                        "it truncates a file",
+                        call -> call.getTarget().getFullName().matches(truncating))));
+    }
+
     @Test
     void onlyMappersConvertProtocolRequestsToCommands() {
         // The session and the handlers only count and submit the commands that the mappers build.

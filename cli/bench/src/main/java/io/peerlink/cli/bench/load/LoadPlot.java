@@ -3,9 +3,9 @@ package io.peerlink.cli.bench.load;
 import io.peerlink.cli.bench.load.LineChart.Point;
 import io.peerlink.cli.error.CliException;
 import io.peerlink.cli.error.ExitCode;
-import java.io.BufferedOutputStream;
+import io.peerlink.client.home.FileReplacement;
 import java.io.IOException;
-import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -52,13 +52,14 @@ public final class LoadPlot {
 
     public void write(Picture picture) throws IOException {
         List<LineChart> charts = List.of(latency(picture), rate(picture));
-        if (format.equals("svg")) {
-            Files.writeString(file, SvgCharts.of(charts));
-            return;
-        }
-        try (OutputStream out = new BufferedOutputStream(Files.newOutputStream(file))) {
-            PngCharts.write(charts, out);
-        }
+        // A symbolic link must stay a link.
+        FileReplacement.replace(Files.exists(file) ? file.toRealPath() : file, out -> {
+            if (format.equals("svg")) {
+                out.write(SvgCharts.of(charts).getBytes(StandardCharsets.UTF_8));
+            } else {
+                PngCharts.write(charts, out);
+            }
+        });
     }
 
     private static LineChart latency(Picture picture) {
