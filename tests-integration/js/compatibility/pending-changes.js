@@ -17,8 +17,16 @@ function describe({ text, retracted, reactions = [], error }) {
   return [text, ...notes.map((note) => `(${note})`)].join(" ").trim();
 }
 
+/**
+ * Gives each unsent change another hour, because the fixture must outlive the 23 hours for which a client repeats a change.
+ * @param {string} saved
+ */
+function renewed(saved) {
+  return saved.replaceAll(/"expiresAt":\d+/g, `"expiresAt":${Date.now() + 3_600_000}`);
+}
+
 const client = await connect({ url, token });
-const timeline = client.timeline("ticket", { saved: command === "open" ? readFileSync(file, "utf8") : undefined });
+const timeline = client.timeline("ticket", { saved: command === "open" ? renewed(readFileSync(file, "utf8")) : undefined });
 if (command === "save") {
   await timeline.refresh();
   assert.equal(await timeline.edit("ticket/4", "another peer's message"), false);

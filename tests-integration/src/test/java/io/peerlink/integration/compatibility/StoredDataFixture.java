@@ -37,7 +37,7 @@ final class StoredDataFixture {
                         "limits.ttl = 36500d, retention { history = 36500d, incarnations = 36500d, receipts = 36500d }\n"
                                 + "limits.edit-window = 36500d\n"
                                 + "webhooks.allow = [\"" + webhookOrigin + "\"]\n" + StoredApiData.ISSUER.config()
-                                + "\n" + StoredGovernanceData.CONFIG)
+                                + "\n" + StoredGovernanceData.CONFIG + "\n" + StoredFeedData.CONFIG)
                 .withWeb();
     }
 
@@ -105,12 +105,15 @@ final class StoredDataFixture {
             StoredGovernanceData governance = new StoredGovernanceData(api);
             governance.writeBeforeCheckpoint(admin);
             governance.saveTimeline(distribution, cluster.webUrls().get(0), cluster.directory());
+            StoredFeedData feed = new StoredFeedData(api);
+            feed.writeBeforeCheckpoint(admin, router, cluster.directory());
             admin.backup(cluster.directory().resolve(BACKUP));
             admin.checkpoint(router.clientAddress());
 
             application.writeAfterCheckpoint(api);
             chat.writeAfterCheckpoint();
             governance.writeAfterCheckpoint();
+            feed.writeAfterCheckpoint();
             api.writeAfterCheckpoint(cluster.directory());
             alice.send(OutgoingMessage.text("carol", "after the checkpoint"));
             alice.sendAsync(OutgoingMessage.text("bob", "handled, not confirmed"));

@@ -63,8 +63,25 @@ final class StoredDataIT {
         return Baseline.all(Baseline.STORED_DATA);
     }
 
+    static List<Path> firstAndLastArchives() throws IOException {
+        List<Path> all = archives();
+        return List.of(all.get(0), all.get(all.size() - 1));
+    }
+
+    static List<Path> otherArchives() throws IOException {
+        List<Path> all = archives();
+        return all.subList(1, all.size() - 1);
+    }
+
+    @Tag("extended")
     @ParameterizedTest
-    @MethodSource("archives")
+    @MethodSource("otherArchives")
+    void theFilesOfTheOtherReleasesOpen(Path archive) throws IOException {
+        theDataDirectoryKeysCursorAndAuditLogOpen(archive);
+    }
+
+    @ParameterizedTest
+    @MethodSource("firstAndLastArchives")
     void theDataDirectoryKeysCursorAndAuditLogOpen(Path archive) throws IOException {
         Archive.unpack(archive, directory);
         try (LocalCluster cluster = router()) {
@@ -167,6 +184,10 @@ final class StoredDataIT {
         // Since release 0.5.0.
         if (kept.has("support")) {
             new StoredGovernanceCheck(router, kept, restored).run(directory);
+        }
+        // Since release 0.6.0.
+        if (kept.has("archivist")) {
+            new StoredFeedCheck(router, kept, restored).run(directory);
         }
     }
 

@@ -62,14 +62,17 @@ record StoredGovernanceCheck(LocalRouter router, JsonObject kept, boolean restor
 
         assertThat(user("44").get("/v1/inbox").column("items", "text"))
                 .containsExactly("first", "second", "third", "from the desk");
-        assertThat(WebResponse.values(
-                        peer("support")
-                                .put("/v1/issuers/desk/users/45%0D", "{}")
-                                .expect(200)
-                                .json(),
-                        "name",
-                        "created"))
-                .isEqualTo(kept.get("name of 45 with a carriage return").getAsString() + " false");
+        // Only release 0.5.0 could create this user.
+        if (kept.has("name of 45 with a carriage return")) {
+            assertThat(WebResponse.values(
+                            peer("support")
+                                    .put("/v1/issuers/desk/users/45%0D", "{}")
+                                    .expect(200)
+                                    .json(),
+                            "name",
+                            "created"))
+                    .isEqualTo(kept.get("name of 45 with a carriage return").getAsString() + " false");
+        }
     }
 
     private void assertManagedGroups() {

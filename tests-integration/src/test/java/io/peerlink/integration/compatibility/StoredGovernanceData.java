@@ -39,7 +39,6 @@ final class StoredGovernanceData {
         api.keep("name of 42", api.call(USERS + "42", backEnd, "{'display_name':'Zoë','tags':['gold']}"), "name");
         api.call(USERS + "43", backEnd, "{'display_name':'Unlisted','listed':false}");
         api.call(USERS + "44", backEnd, "{'suspended':true}");
-        api.keep("name of 45 with a carriage return", api.call(USERS + "45%0D", backEnd, "{}"), "name");
 
         api.call(GROUPS + "ticket", backEnd, "{'members':['42','43','44'],'history':'shared','title':'Refund'}");
         for (String text : List.of("first", "second", "third")) {

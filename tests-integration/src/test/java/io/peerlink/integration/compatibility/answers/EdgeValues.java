@@ -77,6 +77,7 @@ final class EdgeValues {
             case "integer" -> numbers(schema).map(JsonPrimitive::new).forEach(values::add);
             case "array" ->
                 values.addAll(arrays(name, schema, plain.getAsJsonArray().get(0)));
+            case "object" -> values.addAll(objects(schema, plain.getAsJsonObject()));
             default -> strings(name, schema).map(JsonPrimitive::new).forEach(values::add);
         }
         values.add(new JsonPrimitive(""));
@@ -104,6 +105,20 @@ final class EdgeValues {
                     return array;
                 })
                 .toList();
+    }
+
+    /** Varies each field that the plain object has. */
+    private List<JsonElement> objects(JsonObject schema, JsonObject plain) {
+        List<JsonElement> objects = new ArrayList<>();
+        plain.asMap().forEach((field, value) -> {
+            for (JsonElement edge :
+                    of(field, schema.getAsJsonObject("properties").getAsJsonObject(field), value)) {
+                JsonObject varied = plain.deepCopy();
+                varied.add(field, edge);
+                objects.add(varied);
+            }
+        });
+        return objects;
     }
 
     private Stream<String> strings(String name, JsonObject schema) {

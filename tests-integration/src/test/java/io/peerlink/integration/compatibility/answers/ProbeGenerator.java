@@ -184,6 +184,7 @@ final class ProbeGenerator {
         return switch (schema.get("type").getAsString()) {
             case "boolean" -> new JsonPrimitive(true);
             case "integer" -> new JsonPrimitive(1);
+            case "object" -> JsonParser.parseString(Scene.IMPORTED_MESSAGE);
             case "array" -> {
                 JsonArray array = new JsonArray();
                 array.add(plainValue(operation, name, schema.getAsJsonObject("items")));

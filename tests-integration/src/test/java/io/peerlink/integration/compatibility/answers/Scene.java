@@ -50,6 +50,9 @@ final class Scene {
             Map.entry("issuer", "@issuer@"),
             Map.entry("url", "@origin@/"));
 
+    /** The valid value of the only input that is an object. */
+    static final String IMPORTED_MESSAGE = "{'sender':'@user@','sent_at':'2001-02-03T04:05:06Z','text':'text'}";
+
     private static final Pattern PLACEHOLDER = Pattern.compile("@([a-zA-Z]+)@");
 
     private final HttpClient http;
@@ -83,7 +86,7 @@ final class Scene {
             return "@stranger@";
         }
         if (input.equals("group") && operation.contains("/issuers/")) {
-            return "@unused@";
+            return operation.endsWith("/import") ? "@importable@" : "@unused@";
         }
         if (input.equals("group") && operation.contains("/cluster/") && !operation.contains("/owners/")) {
             return "@managed@";
@@ -92,6 +95,9 @@ final class Scene {
             return "@erased@";
         }
         if (input.equals("peer") && operation.endsWith("/suspension")) {
+            return "@user@";
+        }
+        if (input.equals("subject") && operation.startsWith("GET")) {
             return "@user@";
         }
         return PLAIN.getOrDefault(input, "@unused@");
@@ -165,6 +171,7 @@ final class Scene {
                 call("me", "PUT /issuers/@issuer@/users/" + name, "{}").text("name");
             case "erased" -> erased(name);
             case "managed" -> managedGroup(name);
+            case "importable" -> importableGroup(name);
             default -> throw new IllegalArgumentException("unknown placeholder " + placeholder);
         };
     }
@@ -230,6 +237,17 @@ final class Scene {
         call("me", "PUT /groups/" + name + "/invitations/@peer@", "");
         call("peer", "POST /groups/" + name + "/join", "");
         return withMessage(name);
+    }
+
+    /** The group has one message, because the plain value of {@code after} is 1. */
+    private String importableGroup(String name) {
+        String group = "/issuers/@issuer@/groups/" + name;
+        call("me", "PUT " + group, "{'history':'shared'}");
+        call(
+                "me",
+                "POST " + group + "/import",
+                "{'after':0,'messages':[{'sender':'@me@','sent_at':'1970-01-02T00:00:00Z','text':'old'}]}");
+        return name;
     }
 
     /** @param role the caller; empty for an operator */
