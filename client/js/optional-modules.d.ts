@@ -5,6 +5,7 @@ declare module "node:fs" {
   export function existsSync(path: string): boolean;
   export function readFileSync(path: string, encoding: "latin1"): string;
   export function renameSync(from: string, to: string): void;
+  export function rmSync(path: string, options: { force: boolean }): void;
   export function writeFileSync(path: string, data: string, options: { flush: boolean }): void;
 }
 
