@@ -5,10 +5,13 @@
 DEFAULT_HEAP_MIB=768
 DEFAULT_MEMORY_MIB=1536
 
-# Prints the lowest memory limit in MiB of this process's control group and its ancestors, or nothing.
+# Up to this memory limit, a router is not larger than by default.
+DEFAULT_LIMIT_MIB=2048
+
+# Prints a line for each memory limit of this process's control group and its ancestors: "own" or "shared", and the file's value.
 # $1: the list of the process's groups. $2: the directory in which they are mounted.
-memory_limit_mib() {
-  local controllers group directory file bytes lowest=
+memory_limits() {
+  local controllers group directory file owner key bytes
   [ -r "$1" ] || return 0
   while IFS=: read -r _ controllers group; do
     case ,$controllers, in
@@ -16,17 +19,33 @@ memory_limit_mib() {
       *,memory,*) directory=$2/memory file=memory.limit_in_bytes ;;
       *) continue ;;
     esac
-    # A container can see its own group as the root, under any name.
+    owner=own
     while :; do
-      # Without a limit, the file holds "max" or a number of 19 digits.
-      if { read -r bytes < "$directory$group/$file"; } 2> /dev/null && [[ $bytes =~ ^[0-9]{1,15}$ ]]; then
-        if [ -z "$lowest" ] || [ "$bytes" -lt "$lowest" ]; then lowest=$bytes; fi
+      # A container can see its own group as the root, under any name. The host's root has no limit.
+      [ -n "$group" ] || owner=own
+      if { read -r bytes < "$directory$group/$file"; } 2> /dev/null; then echo "$owner $bytes"; fi
+      # Under cgroup v1, this field covers the ancestors that a container cannot see.
+      if [ -n "$controllers" ] && [ -r "$directory$group/memory.stat" ]; then
+        while read -r key bytes; do
+          if [ "$key" = hierarchical_memory_limit ]; then echo "shared $bytes"; fi
+        done < "$directory$group/memory.stat"
       fi
       [[ $group == */* ]] || break
-      group=${group%/*}
+      group=${group%/*} owner=shared
     done
   done < "$1"
-  [ -z "$lowest" ] || echo $((lowest >> 20))
+}
+
+# Prints the lowest of these limits in MiB, or nothing. Other containers share an ancestor's limit, so it can only make a router smaller.
+memory_limit_mib() {
+  local owner bytes lowest='' has_own=''
+  while read -r owner bytes; do
+    # Without a limit, the value is "max" or a number of 19 digits.
+    [[ $bytes =~ ^[0-9]{1,15}$ ]] || continue
+    if [ "$owner" = own ]; then has_own=yes; fi
+    if [ -z "$lowest" ] || [ $((bytes >> 20)) -lt "$lowest" ]; then lowest=$((bytes >> 20)); fi
+  done < <(memory_limits "$@")
+  if [ -n "$has_own" ] || [ "${lowest:-0}" -le "$DEFAULT_LIMIT_MIB" ]; then echo "$lowest"; fi
 }
 
 # Prints PEERLINK_MEMORY in MiB, or exits if it is invalid.
@@ -73,9 +92,9 @@ size_for_limit() {
   if [ "$1" -lt 480 ]; then
     echo "warning: the memory limit of $1 MiB is below 512 MB, so the kernel may kill this router under load" >&2
   fi
-  if [ "$1" -lt 2048 ]; then
+  if [ "$1" -lt "$DEFAULT_LIMIT_MIB" ]; then
     size_small "$1"
-  elif [ "$1" -gt 2048 ] && [ -n "${PEERLINK_CONTAINER_VOLUME:-}" ]; then
+  elif [ "$1" -gt "$DEFAULT_LIMIT_MIB" ] && [ -n "${PEERLINK_CONTAINER_VOLUME:-}" ]; then
     size_large $(($1 * 3 / 4 < 131072 ? $1 * 3 / 4 : 131072))
   fi
 }
@@ -103,4 +122,19 @@ size_memory() {
   heap=${heap:-$(jvm_size_mib -Xmx ${options[@]+"${options[@]}"})}
   young=$(jvm_size_mib -XX:MaxNewSize= ${options[@]+"${options[@]}"})
   if [ -n "$heap" ] && [ "${young:-0}" -gt $((heap / 2)) ]; then options+=("-XX:MaxNewSize=$((heap / 3))m"); fi
+}
+
+# Prints the options that divide the MaxDirectMemorySize of these JVM options. The JDK and each copy of Netty would otherwise use all of it.
+# The client ports' Netty gets its own part, so that clients cannot take the buffers that Raft needs. Ratis' Netty uses the JDK's part.
+direct_memory_options() {
+  local total raft clients all="$* ${JDK_JAVA_OPTIONS:-} ${JAVA_TOOL_OPTIONS:-}"
+  local chosen='netty[.](maxDirectMemory|noUnsafe|tryReflectionSetAccessible=false)'
+  # Without reflection, Netty can depend on the JDK's part.
+  if [[ $all =~ $chosen || $all != *-Dio.netty.tryReflectionSetAccessible=true* ]]; then return; fi
+  total=$(jvm_size_mib -XX:MaxDirectMemorySize= "$@")
+  # The parts of a smaller total would be too small for a router under load.
+  [ "${total:-0}" -ge 72 ] || return 0
+  raft=$((total / 3 < 512 ? total / 3 : 512))
+  clients=$((total - raft))
+  echo "-XX:MaxDirectMemorySize=${raft}m -Dorg.apache.ratis.thirdparty.io.netty.maxDirectMemory=0 -Dio.netty.maxDirectMemory=$((clients << 20))"
 }

@@ -9,6 +9,9 @@ public final class MemoryBudget {
     private static final long MIB = Long.getLong("peerlink.memory.mib", DEFAULT_MIB);
     private static final long HEAP_MIB = Runtime.getRuntime().maxMemory() >> 20;
 
+    /** The direct memory that the start script gives to the client ports. Not positive if they have no part of their own. */
+    private static final long CLIENT_BUFFER_BYTES = Long.getLong("io.netty.maxDirectMemory", 0);
+
     /** The heap in which caches and queues have their full size: {@code -Xmx256m} without a survivor space. */
     private static final long FULL_HEAP_MIB = 224;
 
@@ -43,6 +46,11 @@ public final class MemoryBudget {
     /** Like {@link #fit(long)}, for a configured size. A size that already fits stays as it is. */
     public static long fit(long wanted, long usual) {
         return fit(wanted, usual, HEAP_MIB);
+    }
+
+    /** Caps a limit on the client ports' buffers, so that it applies before their direct memory runs out. */
+    public static long fitInClientBuffers(long wanted) {
+        return CLIENT_BUFFER_BYTES > 0 ? Math.min(wanted, CLIENT_BUFFER_BYTES / 4 * 3) : wanted;
     }
 
     static long fit(long wanted, long usual, long heapMib) {

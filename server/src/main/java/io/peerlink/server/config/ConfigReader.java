@@ -276,7 +276,8 @@ final class ConfigReader {
                 (int) number("connections.calls", 1, 100_000),
                 (int) number("connections.resets-per-minute", 1, 1_000_000),
                 (int) number("connections.control-frames-per-second", 0, 1_000_000),
-                MemoryBudget.fit(bytes("connections.half-request-bytes", 0, 64L * 1024 * MIB), 128L * MIB),
+                MemoryBudget.fitInClientBuffers(
+                        MemoryBudget.fit(bytes("connections.half-request-bytes", 0, 64L * 1024 * MIB), 128L * MIB)),
                 (int) bytes("connections.header-bytes", KIB, MIB),
                 duration("connections.handshake-timeout", Duration.ofMillis(100), Duration.ofMinutes(5)),
                 duration("connections.idle", Duration.ofSeconds(1), Duration.ofDays(365)),
