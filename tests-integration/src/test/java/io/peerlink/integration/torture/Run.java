@@ -64,6 +64,8 @@ final class Run implements AutoCloseable {
     private static final int CHECKS_PER_RECONNECT = 5;
     private static final Duration DRAIN_LIMIT = Duration.ofSeconds(60);
     private static final Duration DIGEST_LIMIT = Duration.ofSeconds(30);
+    /** The digests of a million messages take many seconds, and a tick can spoil each attempt. */
+    private static final Duration LARGE_DIGEST_LIMIT = Duration.ofMinutes(5);
 
     private final RunPlan plan;
     private final HistoryWriter history;
@@ -109,6 +111,8 @@ final class Run implements AutoCloseable {
         return CONFIG + "webhooks.allow = [\"" + endpoint.origin() + "\"]\n"
                 + (plan.governsUsers() ? GovernedUsers.config() : "")
                 + (plan.followsRooms() ? FollowedRooms.config() : "")
+                // A brief outage under load should be served from the log, as it is with the default settings.
+                + (plan.rate() > 0 ? "raft.keep-entries = 2000\n" : "")
                 + (plan.purges() ? "retention.purge-delay = 5s\n" : "")
                 + plan.history()
                         .map(kept -> "retention.history = " + kept.toSeconds() + "s\n")
@@ -291,16 +295,19 @@ final class Run implements AutoCloseable {
     /** Polls the routers until all report a digest at the same log index. Ticks keep advancing the log. */
     private void noteDigests() {
         List<RouterInfo> answers = new ArrayList<>();
-        Waiting.until("all routers tell their digest at one entry", DIGEST_LIMIT, () -> {
-            answers.clear();
-            answers.addAll(cluster.digests());
-            return answers.size() == cluster.routers().size()
-                    && answers.stream()
-                                    .map(info -> info.digest().map(RouterInfo.StateDigest::index))
-                                    .distinct()
-                                    .count()
-                            == 1;
-        });
+        Waiting.until(
+                "all routers tell their digest at one entry",
+                plan.rate() > 0 ? LARGE_DIGEST_LIMIT : DIGEST_LIMIT,
+                () -> {
+                    answers.clear();
+                    answers.addAll(cluster.digests());
+                    return answers.size() == cluster.routers().size()
+                            && answers.stream()
+                                            .map(info -> info.digest().map(RouterInfo.StateDigest::index))
+                                            .distinct()
+                                            .count()
+                                    == 1;
+                });
         for (RouterInfo info : answers) {
             Optional<RouterInfo.StateDigest> digest = info.digest();
             history.append(Event.of(Kind.DIGEST, Op.NONE, -1, 0, 0)

@@ -62,6 +62,7 @@ public final class Nemesis {
             Waiting.pass(Duration.ofMillis(CALM_MS_MIN + random.nextInt(CALM_MS_SPREAD)));
             inBetween.run();
             if (faults.isEmpty()) {
+                healed.run();
                 continue;
             }
             if (deck.isEmpty()) {
