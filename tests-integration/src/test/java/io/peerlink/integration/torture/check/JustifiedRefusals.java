@@ -19,7 +19,7 @@ import java.util.TreeMap;
  * refusals that concern membership.
  */
 final class JustifiedRefusals extends Invariant {
-    private static final int DISK_FULL = FaultCatalogue.names().indexOf("disk-full");
+    private static final Set<String> FULL_DISKS = Set.of("disk-full", "disk-full-election");
 
     /** Errors that the SDK raises without sending: no leader in time, a closed client, or a full window. */
     private static final Set<ErrorCode> NEVER_SENT =
@@ -48,7 +48,8 @@ final class JustifiedRefusals extends Invariant {
     void on(Event event, Ledger before) {
         switch (event.kind()) {
             case ATTACHED, ROUTE -> known.computeIfAbsent(event.peer(), event::nanos);
-            case FAULT -> diskFilled |= event.code() == DISK_FULL;
+            case FAULT ->
+                diskFilled |= FULL_DISKS.contains(FaultCatalogue.names().get(event.code()));
             case INVOKE -> {
                 if (event.op() == Op.CREATE) {
                     founders(event).add(event.peer());

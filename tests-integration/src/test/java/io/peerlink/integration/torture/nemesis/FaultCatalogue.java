@@ -50,7 +50,8 @@ public final class FaultCatalogue {
             new DamagedCheckpoint(),
             new PartitionDuringAdd(),
             new NarrowLink(),
-            new TransferLeader());
+            new TransferLeader(),
+            new DiskFullElection());
 
     /** The default faults of a run with a rate. None of them overlaps another. */
     public static final List<String> UNDER_LOAD = List.of(

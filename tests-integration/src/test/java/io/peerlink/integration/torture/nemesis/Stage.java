@@ -96,10 +96,12 @@ public record Stage(
         Waiting.until(
                 "all routers follow a leader",
                 scaled(RECOVERY_LIMIT),
-                () -> cluster.leader().isPresent()
-                        && cluster.routers().stream()
-                                .allMatch(router -> cluster.info(router, false)
-                                        .filter(info -> info.leader().isPresent())
-                                        .isPresent()));
+                () -> cluster.leader().isPresent() && cluster.routers().stream().allMatch(this::followsLeader));
+    }
+
+    boolean followsLeader(LocalRouter router) {
+        return cluster.info(router, false)
+                .filter(info -> info.leader().isPresent())
+                .isPresent();
     }
 }
