@@ -38,8 +38,11 @@ public final class Formats {
     /** The format of version 0.6. It adds the feed, imports and the versions of edits, keeps restrictions in force, remembers ended leases and tokens, and deletes the history of a group. */
     public static final int VERSION_0_6 = 17;
 
+    /** The format of version 0.7. */
+    public static final int VERSION_0_7 = 18;
+
     /** The highest log format that this version reads and writes. */
-    public static final int NEWEST = VERSION_0_6;
+    public static final int NEWEST = VERSION_0_7;
 
     private static final int BASELINE_TABLES = 3;
     private static final int SESSION_DELIVERY_TABLES = 4;
@@ -49,6 +52,7 @@ public final class Formats {
     private static final int VERSION_0_4_TABLES = 8;
     private static final int VERSION_0_5_TABLES = 9;
     private static final int VERSION_0_6_TABLES = 10;
+    private static final int VERSION_0_7_TABLES = 11;
 
     private Formats() {}
 
@@ -112,6 +116,9 @@ public final class Formats {
 
     /** Returns the table format that corresponds to a cluster format. */
     public static int tables(int clusterFormat) {
+        if (clusterFormat >= VERSION_0_7) {
+            return VERSION_0_7_TABLES;
+        }
         if (clusterFormat >= VERSION_0_6) {
             return VERSION_0_6_TABLES;
         }
