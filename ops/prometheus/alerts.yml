@@ -158,6 +158,14 @@ groups:
           summary: "{{ $labels.instance }}: its clock is {{ $value | humanizeDuration }} off the majority's"
           description: Beyond 5 s, a leader uses the majority's time for timestamps. If most clocks are wrong, messages expire at wrong times.
 
+      - alert: PeerLinkClusterClockAhead
+        expr: peerlink_cluster_clock_ahead_seconds > 10
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }}: the cluster clock is {{ $value | humanizeDuration }} ahead of real time"
+          description: Clocks were set back. The gap closes by 12 minutes per hour. Until then, timestamps are too late and durations take 25% longer.
+
       - alert: PeerLinkDescriptorsShort
         expr: process_files_open_files > 0.8 * process_files_max_files or increase(peerlink_connections_refused_total{reason="descriptors"}[5m]) > 0
         for: 1m

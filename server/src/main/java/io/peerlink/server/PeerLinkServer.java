@@ -1,6 +1,7 @@
 package io.peerlink.server;
 
 import io.peerlink.server.agreement.AgreedClock;
+import io.peerlink.server.agreement.ClusterClock;
 import io.peerlink.server.agreement.ReplicaAgreement;
 import io.peerlink.server.audit.AuditLog;
 import io.peerlink.server.backup.PinnedCheckpoint;
@@ -83,6 +84,7 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -129,7 +131,12 @@ public final class PeerLinkServer implements AutoCloseable {
 
     /** The path of a command into the log. {@code own} submits the leader's own commands, and {@code batcher} those of the clients. */
     private record Replication(
-            AgreedClock clock, ClusterFormat format, ClusterLog log, CommandBatcher batcher, CommandBatcher own) {}
+            AgreedClock realClock,
+            ClusterClock clock,
+            ClusterFormat format,
+            ClusterLog log,
+            CommandBatcher batcher,
+            CommandBatcher own) {}
 
     /** The components that work only while this router leads. */
     private record LeaderTasks(
@@ -251,17 +258,18 @@ public final class PeerLinkServer implements AutoCloseable {
                 tasks.sweeper(),
                 sessions,
                 readiness,
+                replication.realClock(),
                 replication.clock(),
                 tls,
                 operators));
-        duties.assume(leaderDuties(tasks, edge, replication.clock()));
+        duties.assume(leaderDuties(tasks, edge, replication.realClock()));
 
         startReplication(replication);
         openClientPorts(config, edge, meters);
         http.ifPresent(opened -> part("http pages", opened.serve(readiness, meters::scrape)));
         // Closes before the adapters, so that relayed sessions get GoingAway.
         part("relay", edge.relay());
-        scheduleClientChecks(threads.timer(), edge, readiness, replication.clock());
+        scheduleClientChecks(threads.timer(), edge, readiness, replication);
         scheduleClusterChecks(config, threads, duties, tasks);
         scheduleFileReloads(threads.timer());
         scheduleBackups(config, readiness, meters);
@@ -280,10 +288,10 @@ public final class PeerLinkServer implements AutoCloseable {
     }
 
     private Replication createReplication(ServerConfig config, RouterMeters meters) {
-        AgreedClock clock = new AgreedClock(
-                InstantSource.system(),
-                () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()),
-                () -> identityVerifier.clocks(raft.status()));
+        LongSupplier monotonicMs = () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
+        AgreedClock real = new AgreedClock(
+                InstantSource.system(), monotonicMs, () -> identityVerifier.clocks(raft.status(), raft.history()));
+        ClusterClock clock = new ClusterClock(real, monotonicMs, raft::appliedClockMs);
         ClusterFormat format = new ClusterFormat(() -> raft.read(StateView::clusterFormat));
         CommandLog leaderLog = new ClusterFormatLog(
                 new IssuerRulesLog(epochLog(meters), config.access().issuers()), format);
@@ -299,7 +307,7 @@ public final class PeerLinkServer implements AutoCloseable {
         part("proposals", log);
         // The leader's own commands end with its term, so they are neither forwarded nor resent.
         CommandBatcher own = part("leader's commands", new CommandBatcher(leaderLog, config.raft(), clock));
-        return new Replication(clock, format, log, batcher, own);
+        return new Replication(real, clock, format, log, batcher, own);
     }
 
     private LeaderTasks createLeaderTasks(ServerConfig config, Replication replication, Threads threads) {
@@ -308,10 +316,13 @@ public final class PeerLinkServer implements AutoCloseable {
                 config.routerId(),
                 raft::status,
                 raft::purgedIndex,
-                router -> others.purgedIndex(config.clusterId(), router),
+                router -> others.purgedIndex(config.clusterId(), raft.history(), router),
                 RaftNode.SEGMENT_BYTES);
         return new LeaderTasks(
-                new FormatRaiser(replication.format(), own, () -> identityVerifier.supportedFormats(raft.status())),
+                new FormatRaiser(
+                        replication.format(),
+                        own,
+                        () -> identityVerifier.supportedFormats(raft.status(), raft.history())),
                 part("tick", new Ticker(own, config)),
                 part("sweep", new Sweeper(own, raft, config.retention().ofMessages())),
                 part("agreement", agreement(config, own)),
@@ -325,6 +336,7 @@ public final class PeerLinkServer implements AutoCloseable {
         ClusterLog log = replication.log();
         return new EdgeContext(
                 config,
+                replication.clock(),
                 replication.batcher(),
                 dispatcher,
                 leadership,
@@ -356,7 +368,8 @@ public final class PeerLinkServer implements AutoCloseable {
         RelayApi relay = new RelayApi(context, local, raft, raft.dialer(), meters.relay());
         SessionRelay api = new SessionRelay(relay);
         RelayEndpoint endpoint = part("relay endpoint", new RelayEndpoint(adapters, leadership, local, api));
-        ServingDuties clients = new ServingDuties(context, replication.log(), local, replication.clock()::isTrusted);
+        ServingDuties clients =
+                new ServingDuties(context, replication.log(), local, replication.realClock()::isTrusted);
         raft.listen(clients);
         raft.tunnelService().accept(tunnel -> replication.log().links().accept(tunnel, endpoint::accept));
         return new Edge(
@@ -401,10 +414,12 @@ public final class PeerLinkServer implements AutoCloseable {
     }
 
     private void scheduleClientChecks(
-            ScheduledExecutorService timer, Edge edge, Readiness readiness, AgreedClock clock) {
+            ScheduledExecutorService timer, Edge edge, Readiness readiness, Replication replication) {
+        ClusterClock clock = replication.clock();
         EdgeContext context = edge.context();
         schedulePeriodic(timer, RelayApi.CHECK_MS, edge.api()::check);
-        schedulePeriodic(timer, CLOCK_MS, clock::poll);
+        schedulePeriodic(timer, CLOCK_MS, replication.realClock()::poll);
+        schedulePeriodic(timer, CHECK_MS, clock::logGap);
         schedulePeriodic(timer, CHECK_MS, context.freeSpace()::refresh);
         schedulePeriodic(timer, CHECK_MS, context.limits().descriptors()::refresh);
         schedulePeriodic(
@@ -480,6 +495,7 @@ public final class PeerLinkServer implements AutoCloseable {
                 raft::status,
                 raft.membership(),
                 data,
+                raft.history(),
                 raft::newestCheckpoint,
                 meters::load,
                 others,
@@ -496,9 +512,9 @@ public final class PeerLinkServer implements AutoCloseable {
                 webhooks);
     }
 
-    private WebhookDispatcher webhooks(ServerConfig config, CommandBatcher batcher, AgreedClock clock) {
+    private WebhookDispatcher webhooks(ServerConfig config, CommandBatcher batcher, ClusterClock clock) {
         WebhookSender sender = new WebhookSender(
-                config.webhooks(), HostResolver.system(), part("webhook client", new WebhookClient()), clock::millis);
+                config.webhooks(), HostResolver.system(), part("webhook client", new WebhookClient()), clock);
         return part("webhooks", new WebhookDispatcher(config.webhooks(), sender, raft, batcher, clock::millis));
     }
 
@@ -507,7 +523,7 @@ public final class PeerLinkServer implements AutoCloseable {
                 new ReplicaAgreement.Sources(
                         config.routerId(), raft::status, index -> raft.read(view -> view.runningHash(index))),
                 batcher,
-                (router, index) -> others.stateHash(config.clusterId(), router, index),
+                (router, index) -> others.stateHash(config.clusterId(), raft.history(), router, index),
                 this::haltDiverged);
     }
 

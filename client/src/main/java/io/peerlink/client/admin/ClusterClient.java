@@ -134,6 +134,15 @@ public final class ClusterClient implements AutoCloseable {
                 Math.max(UNREPORTED_FORMAT, response.getSupportedFormat()));
     }
 
+    /**
+     * Returns how far the cluster clock is ahead of real time, because the routers' clocks were set back. Routers before version 0.7.0
+     * report zero. Fails like {@link #router}.
+     */
+    public Duration clusterClockAhead(String hostPort) {
+        return Duration.ofMillis(
+                getRouter(hostPort, GetRouterRequest.getDefaultInstance()).getClusterClockAheadMs());
+    }
+
     WebEndpoint webEndpoint(String hostPort) {
         GetChallengeResponse router = call(hostPort, this::challenge);
         return new WebEndpoint(

@@ -12,9 +12,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The clock with which a leader timestamps entries. It follows the local clock while that agrees with the majority of routers, and the
- * majority's time otherwise. A clock that runs ahead would expire pending messages early. Because cluster time never moves backwards,
- * nothing would then expire until real time caught up.
+ * The routers' estimate of real time. It follows the local clock while that agrees with the majority of routers, and the
+ * majority's time otherwise. A clock that runs ahead would expire pending messages early, and would leave the {@link ClusterClock} ahead.
  *
  * <p>This class polls the other routers every {@value #PERIOD_MS} ms and whenever the local clock jumps. It uses the median, as NTP does to
  * discard falsetickers (RFC 5905, 11.2). Each reading is corrected by half of its round-trip time (Cristian, 1989). A jump is accepted once

@@ -12,6 +12,7 @@ import io.peerlink.protocol.v1.IntroduceRequest;
 import io.peerlink.protocol.v1.IntroduceResponse;
 import io.peerlink.protocol.v1.RouterIdentity;
 import io.peerlink.server.config.ServerConfig.HostPort;
+import io.peerlink.server.raft.HistoryCheck;
 import io.peerlink.server.raft.RouterStatus.Member;
 import io.peerlink.server.tls.RouterTls;
 import io.peerlink.server.tls.TlsContexts;
@@ -43,27 +44,30 @@ public final class RouterClient {
     }
 
     /** Fetches another router's state hash after an entry, or empty if it does not have it. Completes like {@link #introduce}. */
-    public CompletableFuture<Optional<ByteString>> stateHash(String clusterId, Member router, long index) {
-        return progress(clusterId, router, index)
+    public CompletableFuture<Optional<ByteString>> stateHash(
+            String clusterId, HistoryCheck history, Member router, long index) {
+        return progress(clusterId, history, router, index)
                 .thenApply(reply -> reply.map(GetStateHashResponse::getHash).filter(hash -> !hash.isEmpty()));
     }
 
     /** Fetches the index of the newest purge that another router has finished. Completes like {@link #introduce}. */
-    public CompletableFuture<Long> purgedIndex(String clusterId, Member router) {
-        return progress(clusterId, router, 0)
+    public CompletableFuture<Long> purgedIndex(String clusterId, HistoryCheck history, Member router) {
+        return progress(clusterId, history, router, 0)
                 .thenApply(
                         reply -> reply.map(GetStateHashResponse::getPurgedIndex).orElse(0L));
     }
 
     /** Returns empty if an unrelated router responds at the member's address. */
-    private CompletableFuture<Optional<GetStateHashResponse>> progress(String clusterId, Member router, long index) {
+    private CompletableFuture<Optional<GetStateHashResponse>> progress(
+            String clusterId, HistoryCheck history, Member router, long index) {
         GetStateHashRequest request =
                 GetStateHashRequest.newBuilder().setIndex(index).build();
         return this.<GetStateHashResponse>call(
                         router.clientAddress(), (stub, answer) -> stub.getStateHash(request, answer))
                 .thenApply(response -> Optional.of(response)
                         .filter(reply -> reply.getRouterId().equals(router.id())
-                                && reply.getClusterId().equals(clusterId)));
+                                && reply.getClusterId().equals(clusterId)
+                                && history.accepts(reply.getHistory().toByteArray(), router.clientAddress())));
     }
 
     private <T> CompletableFuture<T> call(

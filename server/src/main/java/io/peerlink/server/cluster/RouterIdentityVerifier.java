@@ -2,6 +2,7 @@ package io.peerlink.server.cluster;
 
 import io.peerlink.protocol.v1.IntroduceResponse;
 import io.peerlink.protocol.v1.RouterIdentity;
+import io.peerlink.relay.v1.HistoryStamp;
 import io.peerlink.server.config.ServerConfig;
 import io.peerlink.server.config.ServerConfig.HostPort;
 import io.peerlink.server.config.ServerConfig.RouterAddress;
@@ -9,6 +10,7 @@ import io.peerlink.server.identity.DataDirectory;
 import io.peerlink.server.identity.DataDirectory.Owner;
 import io.peerlink.server.identity.RaftIds;
 import io.peerlink.server.identity.StartRefusedException;
+import io.peerlink.server.raft.HistoryCheck;
 import io.peerlink.server.raft.RouterStatus;
 import io.peerlink.server.raft.RouterStatus.Member;
 import io.peerlink.statemachine.Formats;
@@ -153,7 +155,7 @@ public final class RouterIdentityVerifier {
     }
 
     /** Requests the other voters' clocks, in epoch ms. A future fails if its member does not report one. Does not block. */
-    public List<CompletableFuture<Long>> clocks(RouterStatus now) {
+    public List<CompletableFuture<Long>> clocks(RouterStatus now, HistoryCheck history) {
         if (!isMember(now)) {
             // This router is waiting to be added. An empty list would mean a single-router cluster, which trusts its
             // own clock.
@@ -161,16 +163,17 @@ public final class RouterIdentityVerifier {
         }
         return now.voters().stream()
                 .filter(member -> !member.id().equals(config.routerId()))
-                .map(member -> introduceTo(member).thenApply(response -> clock(member, response)))
+                .map(member -> introduceTo(member, history).thenApply(response -> clock(member, response)))
                 .toList();
     }
 
     /** Asks the other members for the highest log format that they support, by router id. Does not block. */
-    public Map<String, CompletableFuture<Integer>> supportedFormats(RouterStatus now) {
+    public Map<String, CompletableFuture<Integer>> supportedFormats(RouterStatus now, HistoryCheck history) {
         return now.members().stream()
                 .filter(member -> !member.id().equals(config.routerId()))
                 .collect(Collectors.toMap(
-                        Member::id, member -> introduceTo(member).thenApply(RouterIdentityVerifier::supportedFormat)));
+                        Member::id,
+                        member -> introduceTo(member, history).thenApply(RouterIdentityVerifier::supportedFormat)));
     }
 
     public static int supportedFormat(IntroduceResponse response) {
@@ -178,16 +181,26 @@ public final class RouterIdentityVerifier {
     }
 
     /** Calls a member, and fails if a different router responds at its address. */
-    private CompletableFuture<IntroduceResponse> introduceTo(Member member) {
+    private CompletableFuture<IntroduceResponse> introduceTo(Member member, HistoryCheck history) {
         return client.introduce(member.clientAddress(), self(config, data.owner()))
                 .thenApply(response -> {
                     RouterIdentity other = response.getSelf();
                     if (!other.getClusterId().equals(config.clusterId())
-                            || !raftId(other).equals(member.raftId())) {
+                            || !raftId(other).equals(member.raftId())
+                            || !history.accepts(stamp(response), member.clientAddress())) {
                         throw new IllegalStateException("another router answers at " + member.clientAddress());
                     }
                     return response;
                 });
+    }
+
+    private static HistoryStamp stamp(IntroduceResponse response) {
+        HistoryStamp.Builder stamp = HistoryStamp.newBuilder()
+                .setRaftId(raftId(response.getSelf()))
+                .setDirectoryId(response.getSelf().getIncarnation())
+                .setOrigin(response.getSelf().getOrigin())
+                .setRecipientDirectoryId(response.getKnownIncarnation());
+        return (response.hasEpoch() ? stamp.setEpoch(response.getEpoch()) : stamp).build();
     }
 
     private static long clock(Member member, IntroduceResponse response) {

@@ -5,6 +5,7 @@ import io.micrometer.core.instrument.Gauge;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.peerlink.server.agreement.AgreedClock;
+import io.peerlink.server.agreement.ClusterTime;
 import io.peerlink.server.backup.ScheduledBackups;
 import io.peerlink.server.config.OperatorList;
 import io.peerlink.server.config.ServerConfig;
@@ -51,6 +52,7 @@ public final class RouterMeters implements AutoCloseable {
             SessionRegistry sessions,
             Readiness readiness,
             AgreedClock clock,
+            ClusterTime clusterClock,
             Optional<RouterTls> tls,
             OperatorList operators) {}
 
@@ -120,6 +122,10 @@ public final class RouterMeters implements AutoCloseable {
                 .baseUnit("seconds")
                 .strongReference(true)
                 .register(registry);
+        gauge(
+                "peerlink.cluster.clock.ahead.seconds",
+                "Time by which the cluster clock is ahead of real time, because clocks were set back",
+                () -> sources.clusterClock().aheadMs() / 1_000.0);
         FunctionCounter.builder("peerlink.operators.file.refused", sources.operators(), OperatorList::refused)
                 .description("Polls of access.operators-file (one per second) that rejected the file")
                 .register(registry);

@@ -10,6 +10,7 @@ import io.peerlink.server.identity.DataDirectory;
 import io.peerlink.server.identity.DataDirectory.Owner;
 import io.peerlink.server.identity.StartRefusedException;
 import io.peerlink.server.raft.RouterStatus;
+import io.peerlink.server.raft.Stubs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -172,10 +173,11 @@ final class RouterIdentityVerifierTest {
     /** Otherwise the router would trust its own clock, and use it if it became leader right after joining. */
     @Test
     void joiningRouterIsNotTreatedAsSoleClock() {
-        assertThat(identityVerifier.clocks(status("")))
+        assertThat(identityVerifier.clocks(status(""), Stubs.history("n1")))
                 .singleElement()
                 .matches(CompletableFuture::isCompletedExceptionally);
-        assertThat(identityVerifier.clocks(status("", "n1"))).isEmpty();
+        assertThat(identityVerifier.clocks(status("", "n1"), Stubs.history("n1")))
+                .isEmpty();
     }
 
     private void verifyBothOthers() {

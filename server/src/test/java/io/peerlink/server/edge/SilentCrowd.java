@@ -29,7 +29,10 @@ public final class SilentCrowd {
     public static AdapterContext context() {
         ServerConfig config = ConfigLoader.load(Optional.empty(), Map.of());
         return new AdapterContext(
-                config, ClientLimits.of(config, ignoring(LinearizableReads.class)), ignoring(EdgeObserver.class));
+                config,
+                System::currentTimeMillis,
+                ClientLimits.of(config, ignoring(LinearizableReads.class)),
+                ignoring(EdgeObserver.class));
     }
 
     private static <T> T ignoring(Class<T> type) {

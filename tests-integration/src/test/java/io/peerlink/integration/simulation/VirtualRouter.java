@@ -88,6 +88,7 @@ final class VirtualRouter {
         signals = new Signals(replica, process.pool("signals"), clock::millis, Set.of());
         EdgeContext context = new EdgeContext(
                 config,
+                clock::millis,
                 batcher,
                 dispatcher,
                 leadership,

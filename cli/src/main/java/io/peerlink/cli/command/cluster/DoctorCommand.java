@@ -43,6 +43,7 @@ public final class DoctorCommand implements Callable<Integer> {
     private static final long FREE_MIN_BYTES = 1_000_000_000;
     private static final Duration SKEW_WARN = Duration.ofMillis(500);
     private static final Duration SKEW_FAIL = Duration.ofSeconds(30);
+    private static final Duration CLUSTER_CLOCK_WARN = Duration.ofSeconds(10);
     private static final String OK = "ok";
     private static final String WARN = "warn";
     private static final String FAIL = "fail";
@@ -197,9 +198,11 @@ public final class DoctorCommand implements Callable<Integer> {
 
     /** Compares a router's clock with this machine's. The call's duration is the measurement uncertainty. */
     private void clock(ClusterClient cluster, String address, String routerId) {
-        Instant before = Instant.now();
+        Instant before;
         Instant routerTime;
         try {
+            clusterClock(routerId, cluster.clusterClockAhead(address));
+            before = Instant.now();
             routerTime = cluster.router(address).clock();
         } catch (PeerLinkException e) {
             // The router responded to the previous query, so this is only a warning.
@@ -227,6 +230,17 @@ public final class DoctorCommand implements Callable<Integer> {
                     level.equals(OK)
                             ? ""
                             : "synchronize the clocks: timestamps and expiry follow the majority of routers");
+        }
+    }
+
+    private void clusterClock(String routerId, Duration ahead) {
+        if (ahead.compareTo(CLUSTER_CLOCK_WARN) > 0) {
+            add(
+                    WARN,
+                    "cluster clock",
+                    routerId,
+                    ahead.toSeconds() + " s ahead of real time",
+                    "clocks were set back; the gap closes by 12 minutes per hour, and durations take 25% longer until then");
         }
     }
 

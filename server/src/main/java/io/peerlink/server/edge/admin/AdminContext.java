@@ -1,5 +1,6 @@
 package io.peerlink.server.edge.admin;
 
+import io.peerlink.server.agreement.ClusterTime;
 import io.peerlink.server.config.ServerConfig;
 import io.peerlink.server.edge.session.LeaderGate;
 import io.peerlink.server.edge.session.SessionDrain;
@@ -14,6 +15,7 @@ import java.util.concurrent.Executor;
  */
 public record AdminContext(
         ServerConfig config,
+        ClusterTime clock,
         LeaderGate leadership,
         ClusterFormat format,
         SessionRegistry sessions,

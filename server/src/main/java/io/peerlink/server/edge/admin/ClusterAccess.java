@@ -6,6 +6,7 @@ import io.peerlink.server.config.OperatorList;
 import io.peerlink.server.edge.webhook.WebhookDispatcher;
 import io.peerlink.server.identity.DataDirectory;
 import io.peerlink.server.purge.PurgeCoordinator;
+import io.peerlink.server.raft.HistoryCheck;
 import io.peerlink.server.raft.LinearizableReads;
 import io.peerlink.server.raft.RouterStatus;
 import io.peerlink.server.raft.node.Membership;
@@ -26,6 +27,7 @@ public record ClusterAccess(
         Supplier<RouterStatus> status,
         Membership membership,
         DataDirectory data,
+        HistoryCheck history,
         Supplier<Optional<Checkpoint>> newestCheckpoint,
         Supplier<RouterLoad> load,
         RouterClient others,

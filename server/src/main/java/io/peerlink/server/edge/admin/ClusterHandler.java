@@ -89,6 +89,7 @@ public final class ClusterHandler {
         ByteString hash = cluster.reads().read(view -> view.runningHash(index)).orElse(ByteString.EMPTY);
         return GetStateHashResponse.newBuilder()
                 .setHash(hash)
+                .setHistory(ByteString.copyFrom(cluster.history().stampFor("")))
                 .setPurgedIndex(cluster.purges().purgedIndex())
                 .setRouterId(context.config().routerId())
                 .setClusterId(context.config().clusterId())
@@ -123,6 +124,7 @@ public final class ClusterHandler {
                 .setDiskFreeBytes(disk.getUsableSpace())
                 .setDiskTotalBytes(disk.getTotalSpace())
                 .setClockMs(System.currentTimeMillis())
+                .setClusterClockAheadMs(context.clock().aheadMs())
                 .setClusterFormat(context.format().inForce())
                 .setSupportedFormat(Formats.NEWEST);
         now.members().forEach(member -> answer.addRouters(address(member)));

@@ -121,7 +121,7 @@ public final class LocalApi implements ClientApi, BackupApi {
         this.isolated = Issuer.isolated(config.access().issuers());
         this.drain = new SessionDrain(context.sessions(), context.leadership(), context.placement(), config.drain());
         this.requests = new OpenRequests(context.leadership(), context.sessions());
-        this.mapper = new FrameMapper(config, context.freeSpace()::refusesMessages, context.batcher()::clockMs);
+        this.mapper = new FrameMapper(config, context.freeSpace()::refusesMessages, context.clock());
         UnaryAdmission admission = new UnaryAdmission(
                 config.limits(), context.format(), context.batcher(), context.limits(), context.observer(), mapper);
         WritePath writes = new WritePath(mapper, admission, context.batcher());
@@ -129,6 +129,7 @@ public final class LocalApi implements ClientApi, BackupApi {
         AccessChanges changes = new AccessChanges(context.batcher());
         this.jwts = new JwtLogin(
                 context.issuers(),
+                context.clock(),
                 writes,
                 context.leadership(),
                 context.format(),
@@ -167,7 +168,13 @@ public final class LocalApi implements ClientApi, BackupApi {
             OperatorGate gate = new OperatorGate(
                     config, cluster.operators(), cluster.audit(), context.random(), context.observer());
             AdminContext adminContext = new AdminContext(
-                    config, context.leadership(), context.format(), context.sessions(), drain, context.work());
+                    config,
+                    context.clock(),
+                    context.leadership(),
+                    context.format(),
+                    context.sessions(),
+                    drain,
+                    context.work());
             this.admin = new AdminHandler(adminContext, cluster, gate, changes);
             bindClusterOperations(new ClusterHandler(adminContext, cluster, gate), admin);
             bindInspection(admin, queues, tokens);

@@ -16,6 +16,14 @@ public record VerifiedJwt(Principal holder, boolean derived, boolean reserved, O
         return new VerifiedJwt(holder, derived, reserved, Optional.of(other));
     }
 
+    public VerifiedJwt expiringAt(long expiresAtMs) {
+        return new VerifiedJwt(
+                Principal.ofJwt(holder.peer(), holder.issuer(), subject(), holder.scopes(), expiresAtMs),
+                derived,
+                reserved,
+                plain);
+    }
+
     public ByteString subject() {
         return holder.subject();
     }

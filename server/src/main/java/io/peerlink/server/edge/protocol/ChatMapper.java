@@ -9,6 +9,7 @@ import io.peerlink.protocol.v1.ErrorCode;
 import io.peerlink.protocol.v1.Request;
 import io.peerlink.protocol.v1.SetMuteRequest;
 import io.peerlink.protocol.v1.SetReactionRequest;
+import io.peerlink.server.agreement.ClusterTime;
 import io.peerlink.server.config.Issuer;
 import io.peerlink.server.config.ServerConfig;
 import io.peerlink.server.edge.auth.Principal;
@@ -32,8 +33,10 @@ public final class ChatMapper {
     private final MessageRetention retention;
     private final List<String> confinedIssuers;
     private final BooleanSupplier storageLow;
+    private final ClusterTime clock;
 
-    ChatMapper(ServerConfig config, BooleanSupplier storageLow) {
+    ChatMapper(ServerConfig config, BooleanSupplier storageLow, ClusterTime clock) {
+        this.clock = clock;
         this.limits = config.limits();
         this.retention = config.retention().ofMessages();
         this.storageLow = storageLow;
@@ -114,7 +117,7 @@ public final class ChatMapper {
     }
 
     public Command mute(Principal caller, SetMuteRequest request) {
-        long untilMs = request.getUntilMs() == 0 ? Long.MAX_VALUE : request.getUntilMs();
+        long untilMs = request.getUntilMs() == 0 ? Long.MAX_VALUE : clock.fromReal(request.getUntilMs());
         return build(command(caller, request.getConversation()).setMuteUntilMs(request.getMuted() ? untilMs : 0));
     }
 

@@ -33,6 +33,7 @@ import io.peerlink.protocol.v1.RouterFrame;
 import io.peerlink.protocol.v1.SubmitRequest;
 import io.peerlink.protocol.v1.SubmitResponse;
 import io.peerlink.protocol.v1.Subscribe;
+import io.peerlink.server.agreement.ClusterTime;
 import io.peerlink.server.config.Issuer;
 import io.peerlink.server.config.ServerConfig;
 import io.peerlink.server.dispatch.InboxPump;
@@ -58,7 +59,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.BooleanSupplier;
-import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 
 /**
@@ -78,12 +78,12 @@ public final class FrameMapper {
      *
      * @param storageLow returns true if new messages must be refused for lack of disk space
      */
-    public FrameMapper(ServerConfig config, BooleanSupplier storageLow, LongSupplier clockMs) {
+    public FrameMapper(ServerConfig config, BooleanSupplier storageLow, ClusterTime clock) {
         this.reserved =
                 name -> Issuer.reserving(config.access().issuers(), name).isPresent();
-        this.chat = new ChatMapper(config, storageLow);
-        this.imports = new ImportMapper(config.limits(), storageLow, clockMs);
-        this.requestMapper = new RequestMapper(config.limits(), chat, reserved, storageLow, clockMs);
+        this.chat = new ChatMapper(config, storageLow, clock);
+        this.imports = new ImportMapper(config.limits(), storageLow, clock::millis);
+        this.requestMapper = new RequestMapper(config.limits(), chat, reserved, storageLow, clock);
         for (Rejection rejection : Rejection.values()) {
             errors.put(rejection, ErrorMapper.error(rejection, config.limits()));
         }

@@ -15,6 +15,7 @@ import io.peerlink.log.v1.SetBlocked;
 import io.peerlink.protocol.v1.ErrorCode;
 import io.peerlink.protocol.v1.Send;
 import io.peerlink.schema.RequestFormats;
+import io.peerlink.server.agreement.ClusterTime;
 import io.peerlink.server.config.ServerConfig.Limits;
 import io.peerlink.server.edge.auth.Principal;
 import io.peerlink.statemachine.Conversations;
@@ -25,7 +26,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
-import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.zip.CRC32C;
 
@@ -45,16 +45,12 @@ public final class RequestMapper {
     private final ChatMapper chat;
     private final Predicate<String> reserved;
     private final BooleanSupplier storageLow;
-    private final LongSupplier clockMs;
+    private final ClusterTime clock;
 
     /** @param reserved whether a JWT issuer reserves a name */
     RequestMapper(
-            Limits limits,
-            ChatMapper chat,
-            Predicate<String> reserved,
-            BooleanSupplier storageLow,
-            LongSupplier clockMs) {
-        this.clockMs = clockMs;
+            Limits limits, ChatMapper chat, Predicate<String> reserved, BooleanSupplier storageLow, ClusterTime clock) {
+        this.clock = clock;
         this.reserved = reserved;
         this.limits = limits;
         this.chat = chat;
@@ -187,7 +183,7 @@ public final class RequestMapper {
                 .addAllConfinedIssuers(chat.confinedIssuers())
                 .setMetadata(fault.isEmpty() ? MetadataMapper.encode(send) : ByteString.EMPTY);
         if (send.hasSchedule()) {
-            attributes.setSchedule(ScheduleMapper.command(send, limits));
+            attributes.setSchedule(ScheduleMapper.command(send, limits, clock));
         }
         SendMessage template = attributes.build();
         byte[] head = send.toBuilder().clearBodies().build().toByteArray();
@@ -236,7 +232,7 @@ public final class RequestMapper {
         if (!isContentType(send.getContentType())) {
             return Optional.of(Rejection.BAD_CONTENT_TYPE);
         }
-        if (send.hasSchedule() && !ScheduleMapper.isValid(send, clockMs.getAsLong())) {
+        if (send.hasSchedule() && !ScheduleMapper.isValid(send, clock.realMillis())) {
             return Optional.of(Rejection.BAD_SCHEDULE);
         }
         long ttlMs = send.getTtlMs();

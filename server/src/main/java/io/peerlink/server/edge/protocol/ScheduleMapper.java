@@ -7,6 +7,7 @@ import io.peerlink.protocol.v1.ListScheduledResponse;
 import io.peerlink.protocol.v1.ScheduleState;
 import io.peerlink.protocol.v1.ScheduledMessage;
 import io.peerlink.protocol.v1.Send;
+import io.peerlink.server.agreement.ClusterTime;
 import io.peerlink.server.config.ServerConfig.Limits;
 import io.peerlink.server.edge.auth.Principal;
 import io.peerlink.statemachine.ScheduleView;
@@ -26,10 +27,10 @@ public final class ScheduleMapper {
                 && schedule.getAtMs() <= nowMs + AHEAD_MS_MAX;
     }
 
-    static Schedule.Builder command(Send send, Limits limits) {
+    static Schedule.Builder command(Send send, Limits limits, ClusterTime clock) {
         return Schedule.newBuilder()
                 .setDelayMs(send.getSchedule().getDelayMs())
-                .setAtMs(send.getSchedule().getAtMs())
+                .setAtMs(clock.fromReal(send.getSchedule().getAtMs()))
                 .setCountMax(limits.schedulesPerPeer())
                 .setBytesMax(limits.scheduleBytesPerPeer());
     }

@@ -1,5 +1,6 @@
 package io.peerlink.server.edge.session;
 
+import io.peerlink.server.agreement.ClusterTime;
 import io.peerlink.server.config.ServerConfig;
 import io.peerlink.server.dispatch.Dispatcher;
 import io.peerlink.server.edge.EdgeObserver;
@@ -29,6 +30,7 @@ import java.util.random.RandomGenerator;
  */
 public record EdgeContext(
         ServerConfig config,
+        ClusterTime clock,
         CommandBatcher batcher,
         Dispatcher dispatcher,
         LeaderGate leadership,

@@ -3,6 +3,7 @@ package io.peerlink.server.edge.session;
 import com.google.protobuf.ByteString;
 import io.peerlink.protocol.v1.Error;
 import io.peerlink.protocol.v1.ErrorCode;
+import io.peerlink.server.agreement.ClusterTime;
 import io.peerlink.server.config.ServerConfig.Registration;
 import io.peerlink.server.edge.auth.JwtException;
 import io.peerlink.server.edge.auth.JwtIssuers;
@@ -48,6 +49,7 @@ public final class JwtLogin {
             "attach with the code of the lock; an erased user needs a new subject");
 
     private final JwtIssuers issuers;
+    private final ClusterTime clock;
     private final UnaryAdmission admission;
     private final CommandBatcher batcher;
     private final LeaderGate leadership;
@@ -60,12 +62,14 @@ public final class JwtLogin {
 
     public JwtLogin(
             JwtIssuers issuers,
+            ClusterTime clock,
             WritePath writes,
             LeaderGate leadership,
             ClusterFormat format,
             Registration registration,
             Executor work) {
         this.issuers = issuers;
+        this.clock = clock;
         this.admission = writes.admission();
         this.batcher = writes.batcher();
         this.leadership = leadership;
@@ -90,9 +94,11 @@ public final class JwtLogin {
             String jwt, Optional<String> expectedName, ByteString unlockCode, @Nullable SocketAddress remote) {
         try {
             return CompletableFuture.completedFuture(jwt)
-                    .thenComposeAsync(token -> issuers.verify(token, batcher.clockMs()), work)
+                    .thenComposeAsync(token -> issuers.verify(token, clock.realMillis()), work)
                     .exceptionallyCompose(failure -> CompletableFuture.failedFuture(translate(failure)))
                     .thenCompose(verified -> issuers.named(verified, work))
+                    .thenApply(verified ->
+                            verified.expiringAt(clock.fromReal(verified.holder().expiresAtMs())))
                     .thenCompose(verified -> {
                         String name = verified.holder().peer();
                         if (!expectedName.orElse(name).equals(name)) {

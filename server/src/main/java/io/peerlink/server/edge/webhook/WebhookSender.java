@@ -1,6 +1,7 @@
 package io.peerlink.server.edge.webhook;
 
 import com.google.protobuf.ByteString;
+import io.peerlink.server.agreement.ClusterTime;
 import io.peerlink.server.config.ServerConfig;
 import io.peerlink.statemachine.WebhookView.Webhook;
 import java.net.InetAddress;
@@ -13,7 +14,6 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
@@ -26,14 +26,14 @@ public final class WebhookSender {
     private final DestinationPolicy policy;
     private final HostResolver resolver;
     private final WebhookTransport transport;
-    private final LongSupplier clockMs;
+    private final ClusterTime clock;
 
     public WebhookSender(
-            ServerConfig.Webhooks config, HostResolver resolver, WebhookTransport transport, LongSupplier clockMs) {
+            ServerConfig.Webhooks config, HostResolver resolver, WebhookTransport transport, ClusterTime clock) {
         this.policy = new DestinationPolicy(config);
         this.resolver = resolver;
         this.transport = transport;
-        this.clockMs = clockMs;
+        this.clock = clock;
     }
 
     DestinationPolicy policy() {
@@ -82,15 +82,15 @@ public final class WebhookSender {
     }
 
     private Map<String, String> headers(Webhook webhook, Post post, byte[] body) {
-        long nowMs = clockMs.getAsLong();
-        String timestamp = Long.toString(TimeUnit.MILLISECONDS.toSeconds(nowMs));
+
+        String timestamp = Long.toString(TimeUnit.MILLISECONDS.toSeconds(clock.realMillis()));
         String prefix = post.id() + "." + timestamp + ".";
         Map<String, String> headers = new TreeMap<>(post.traceHeaders());
         headers.put("webhook-id", post.id());
         headers.put("webhook-timestamp", timestamp);
         headers.put(
                 "webhook-signature",
-                webhook.secretsAt(nowMs).stream()
+                webhook.secretsAt(clock.millis()).stream()
                         .map(secret -> signature(secret, prefix, body))
                         .collect(Collectors.joining(" ")));
         return headers;

@@ -6,6 +6,7 @@ import io.peerlink.server.raft.ApplyObserver;
 import io.peerlink.server.raft.CommandLog;
 import io.peerlink.server.raft.ElectionTimeouts;
 import io.peerlink.server.raft.Halt;
+import io.peerlink.server.raft.HistoryCheck;
 import io.peerlink.server.raft.LocalReplica;
 import io.peerlink.server.raft.LogUnavailableException;
 import io.peerlink.server.raft.MembershipOutcome;
@@ -95,6 +96,7 @@ public final class RaftNode implements LocalReplica, Routers, AutoCloseable {
     private final RaftGroup group;
     private final RouterAddresses addresses;
     private final StoredData stored;
+    private final HistoryCheck history;
     private final RaftServer server;
     private final Membership membership;
     private final TunnelService tunnelService = new TunnelService();
@@ -153,7 +155,8 @@ public final class RaftNode implements LocalReplica, Routers, AutoCloseable {
         stored.restoreConfiguration();
         this.stateMachine = new ReplicatedStateMachine(
                 config.dataDir(), inFlight, listener, storage -> DurableVote.install(storage, halt), halt);
-        this.tunnelClient = new TunnelClient(tls.map(RaftSettings::mutualTls).orElse(null));
+        this.history = new HistoryCheck(data, stateMachine::appliedState);
+        this.tunnelClient = new TunnelClient(tls.map(RaftSettings::mutualTls).orElse(null), history);
         stateMachine.expedited().onAdded(config.routerId(), stateMachine::flushApplyBatch);
         FollowerPositions positions = new FollowerPositions();
         this.server = RaftServer.newBuilder()
@@ -172,6 +175,7 @@ public final class RaftNode implements LocalReplica, Routers, AutoCloseable {
                         stateMachine.expedited(),
                         tunnelService,
                         stateMachine.verifier()::haltDamaged,
+                        history,
                         raftId -> isTrusted(raftId, config, data),
                         tls))
                 .setOption(StartupOption.RECOVER)
@@ -306,6 +310,15 @@ public final class RaftNode implements LocalReplica, Routers, AutoCloseable {
         return newestCheckpoint()
                 .filter(checkpoint -> outcome instanceof MembershipOutcome.Done)
                 .orElseThrow(() -> new LogUnavailableException("the checkpoint failed: " + outcome));
+    }
+
+    public HistoryCheck history() {
+        return history;
+    }
+
+    /** Returns the cluster clock of the last applied entry, or 0 if there is none. Never blocks. */
+    public long appliedClockMs() {
+        return stateMachine.appliedState().clockMs();
     }
 
     /** Returns the counters since startup. */

@@ -2,6 +2,7 @@ package io.peerlink.server.raft.node;
 
 import io.peerlink.server.config.ServerConfig;
 import io.peerlink.server.identity.DataDirectory;
+import io.peerlink.server.raft.HistoryCheck;
 import io.peerlink.server.raft.NetworkDelay;
 import io.peerlink.server.raft.election.LeaderContactTracker;
 import io.peerlink.server.raft.replication.CatchUpTracker;
@@ -70,6 +71,7 @@ public final class RaftSettings {
             ExpeditedRouters expedited,
             TunnelService tunnels,
             Consumer<DamagedFileException> onDamage,
+            HistoryCheck history,
             Predicate<String> isTrusted,
             Optional<RouterTls> tls) {
         Parameters parameters = new Parameters();
@@ -77,7 +79,7 @@ public final class RaftSettings {
         mutualTls.ifPresent(conf -> GrpcConfigKeys.TLS.setConf(parameters, conf));
         CheckpointSender sender =
                 new CheckpointSender(new RouterAddresses(config.routers()), mutualTls.orElse(null), onDamage);
-        RouterRpc.serve(new FollowerAppender.Shared(proof, positions, sender, expedited), parameters);
+        RouterRpc.serve(new FollowerAppender.Shared(proof, positions, sender, expedited), history, parameters);
         DurableAckFilter syncedOnly = new DurableAckFilter(syncedIndex);
         // Interceptors run in reverse order of registration.
         GrpcConfigKeys.Server.setServicesCustomizer(
@@ -87,7 +89,7 @@ public final class RaftSettings {
                         .intercept(new ReplyInterceptor(syncedOnly::onReply))
                         .intercept(new IncomingCheckpoint())
                         .intercept(catchUp)
-                        .intercept(new TargetIdInterceptor(raftId, isTrusted))
+                        .intercept(new TargetIdInterceptor(raftId, history, isTrusted))
                         .intercept(new ServerProtocolFilter()));
         return parameters;
     }

@@ -1,6 +1,7 @@
 package io.peerlink.server.raft.node;
 
 import io.peerlink.log.v1.Batch;
+import io.peerlink.server.raft.AppliedState;
 import io.peerlink.server.raft.AppliedWaiters;
 import io.peerlink.server.raft.ApplyObserver;
 import io.peerlink.server.raft.Checkpoints;
@@ -38,6 +39,7 @@ import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -101,6 +103,7 @@ public final class ReplicatedStateMachine extends BaseStateMachine implements Ch
     private final PendingTruncations truncations = new PendingTruncations();
     private final AppliedWaiters waiters = new AppliedWaiters();
     private final ExpeditedRouters expedited = new ExpeditedRouters(System::nanoTime);
+    private volatile AppliedState appliedState = AppliedState.NONE;
     private volatile ApplyObserver applyListener = new ApplyObserver() {};
 
     /**
@@ -145,6 +148,8 @@ public final class ReplicatedStateMachine extends BaseStateMachine implements Ch
             closeState();
             openings.incrementAndGet();
             state = StateMachine.open(liveDirectory, newest.orElse(null));
+            // A received checkpoint may be the backup from which the cluster was restored.
+            publish(state.view(), openings.get() == 1);
             if (Runtime.getRuntime().availableProcessors() >= WRITER_THREAD_CORES_MIN) {
                 state.writeOn(writer);
             }
@@ -177,6 +182,7 @@ public final class ReplicatedStateMachine extends BaseStateMachine implements Ch
                 }
                 applyListener.onDecided(outcomes);
             });
+            publish(open().view(), true);
             updateLastAppliedTermIndex(entry.getTerm(), entry.getIndex());
             applyListener.onApplied(result);
             listener.onApplied(result.effects());
@@ -199,6 +205,18 @@ public final class ReplicatedStateMachine extends BaseStateMachine implements Ch
     public void notifyTermIndexUpdated(long term, long index) {
         super.notifyTermIndexUpdated(term, index);
         waiters.advance(index);
+    }
+
+    private void publish(StateView view, boolean knowsEpoch) {
+        appliedState = new AppliedState(
+                view.applied().index(),
+                knowsEpoch ? OptionalLong.of(view.epoch()) : OptionalLong.empty(),
+                view.clusterFormat(),
+                view.clockMs());
+    }
+
+    AppliedState appliedState() {
+        return appliedState;
     }
 
     void listen(ApplyObserver observer) {

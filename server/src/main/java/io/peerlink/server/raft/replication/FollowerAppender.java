@@ -1,6 +1,7 @@
 package io.peerlink.server.raft.replication;
 
 import io.peerlink.server.raft.transport.RaftMembers;
+import io.peerlink.server.raft.transport.StampingRpc;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -335,7 +336,7 @@ public final class FollowerAppender extends GrpcLogAppender implements Leadershi
         if (thread != null && !Thread.currentThread().equals(thread)) {
             window.reset();
         }
-        return super.getServerRpc();
+        return ((StampingRpc) getServer().getRaftServer().getServerRpc()).transport();
     }
 
     /** A heartbeat has its own stream. It must not overtake entries in flight, because the follower would reject it. */

@@ -1,8 +1,13 @@
 package io.peerlink.server.raft.replication;
 
+import io.peerlink.server.raft.HistoryCheck;
+import io.peerlink.server.raft.transport.RequestStamps;
+import io.peerlink.server.raft.transport.StampingRpc;
 import java.util.List;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.grpc.GrpcFactory;
+import org.apache.ratis.grpc.server.GrpcServices;
+import org.apache.ratis.grpc.server.GrpcServicesImpl;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
@@ -21,9 +26,11 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RouterRpc implements RpcType {
     private static final String SHARED = "peerlink.appenders";
+    private static final String HISTORY = "peerlink.history";
 
     /** Stores the appenders' shared dependencies in the parameters. */
-    public static void serve(FollowerAppender.Shared shared, Parameters parameters) {
+    public static void serve(FollowerAppender.Shared shared, HistoryCheck history, Parameters parameters) {
+        parameters.put(HISTORY, history, HistoryCheck.class);
         parameters.put(SHARED, shared, FollowerAppender.Shared.class);
     }
 
@@ -39,11 +46,18 @@ public final class RouterRpc implements RpcType {
 
     private static final class Factory extends GrpcFactory {
         private final FollowerAppender.Shared shared;
+        private final HistoryCheck history;
         private @Nullable LeaderTerm leaderTerm;
 
         private Factory(Parameters parameters) {
             super(parameters);
             this.shared = parameters.getNonNull(SHARED, FollowerAppender.Shared.class);
+            this.history = parameters.getNonNull(HISTORY, HistoryCheck.class);
+        }
+
+        @Override
+        public GrpcServices newRaftServerRpc(RaftServer server) {
+            return new StampingRpc((GrpcServicesImpl) super.newRaftServerRpc(server), history);
         }
 
         /** The state of one term as leader. */
@@ -58,12 +72,13 @@ public final class RouterRpc implements RpcType {
                 current = new LeaderTerm(state, new ThriftyQuorum());
                 leaderTerm = current;
             }
-            return new FollowerAppender(server, new ReplyForwardingState(state), follower, current.quorum(), shared);
+            return new FollowerAppender(
+                    server, new ReplyForwardingState(state, history), follower, current.quorum(), shared);
         }
     }
 
-    /** Delegates to Ratis' leader state, and also passes each reply to the appender. */
-    private record ReplyForwardingState(LeaderState state) implements LeaderState {
+    /** Delegates to Ratis' leader state. It also passes each reply to the appender, and stamps each request. */
+    private record ReplyForwardingState(LeaderState state, HistoryCheck history) implements LeaderState {
         @Override
         public void onAppendEntriesReply(LogAppender appender, AppendEntriesReplyProto reply) {
             state.onAppendEntriesReply(appender, reply);
@@ -78,7 +93,10 @@ public final class RouterRpc implements RpcType {
         @Override
         public AppendEntriesRequestProto newAppendEntriesRequestProto(
                 FollowerInfo follower, List<LogEntryProto> entries, @Nullable TermIndex previous, long callId) {
-            return state.newAppendEntriesRequestProto(follower, entries, previous, callId);
+            AppendEntriesRequestProto request = state.newAppendEntriesRequestProto(follower, entries, previous, callId);
+            return request.toBuilder()
+                    .setServerRequest(RequestStamps.add(request.getServerRequest(), history))
+                    .build();
         }
 
         @Override

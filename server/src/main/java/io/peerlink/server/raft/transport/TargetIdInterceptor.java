@@ -1,6 +1,9 @@
 package io.peerlink.server.raft.transport;
 
+import io.peerlink.server.raft.HistoryCheck;
 import io.peerlink.server.raft.tunnel.TunnelService;
+import java.net.SocketAddress;
+import java.util.Objects;
 import java.util.function.Predicate;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
@@ -11,6 +14,7 @@ import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.thirdparty.io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
+import org.apache.ratis.thirdparty.io.grpc.Grpc;
 import org.apache.ratis.thirdparty.io.grpc.Metadata;
 import org.apache.ratis.thirdparty.io.grpc.ServerCall;
 import org.apache.ratis.thirdparty.io.grpc.ServerCallHandler;
@@ -20,21 +24,26 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Rejects Raft calls and tunnels that are addressed to another Raft id. Ratis does not check this, so a new router at the address
- * of one that lost its disk would vote and acknowledge in its name. It also rejects the Raft calls of senders that are not trusted yet.
+ * of one that lost its disk would vote and acknowledge in its name. It also rejects every call from another history, and the Raft calls of
+ * senders that are not trusted yet.
  */
 // Ratis workaround: wrong-target
 public final class TargetIdInterceptor implements ServerInterceptor {
     private static final Status WRONG_TARGET =
             Status.FAILED_PRECONDITION.withDescription("another router now listens at this address");
 
+    private static final Status OTHER_HISTORY =
+            Status.FAILED_PRECONDITION.withDescription("the router at this address holds another history");
     private static final Status UNVERIFIED = Status.UNAVAILABLE.withDescription(
             "this router was restored, and has not verified that the caller shares its history");
 
     private final ByteString ownId;
+    private final HistoryCheck history;
     private final Predicate<String> isTrusted;
 
     /** @param isTrusted tests the Raft id of a request's sender */
-    public TargetIdInterceptor(String raftId, Predicate<String> isTrusted) {
+    public TargetIdInterceptor(String raftId, HistoryCheck history, Predicate<String> isTrusted) {
+        this.history = history;
         this.isTrusted = isTrusted;
         this.ownId = RaftPeerId.valueOf(raftId).toByteString();
     }
@@ -42,9 +51,12 @@ public final class TargetIdInterceptor implements ServerInterceptor {
     @Override
     public <ReqT, RespT> ServerCall.Listener<ReqT> interceptCall(
             ServerCall<ReqT, RespT> call, Metadata headers, ServerCallHandler<ReqT, RespT> next) {
-        byte[] target = headers.get(TunnelService.TARGET);
-        if (target != null && !ByteString.copyFrom(target).equals(ownId)) {
-            call.close(WRONG_TARGET, new Metadata());
+        SocketAddress caller = call.getAttributes().get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR);
+        Status ofTunnel = TunnelService.NAME.equals(call.getMethodDescriptor().getServiceName())
+                ? checkTunnel(headers, caller)
+                : Status.OK;
+        if (!ofTunnel.isOk()) {
+            call.close(ofTunnel, new Metadata());
             return new ServerCall.Listener<>() {};
         }
         return new SimpleForwardingServerCallListener<>(next.startCall(call, headers)) {
@@ -55,7 +67,7 @@ public final class TargetIdInterceptor implements ServerInterceptor {
                 if (refused) {
                     return;
                 }
-                Status status = check(message);
+                Status status = check(message, caller);
                 if (status.isOk()) {
                     super.onMessage(message);
                 } else {
@@ -73,7 +85,16 @@ public final class TargetIdInterceptor implements ServerInterceptor {
         };
     }
 
-    private Status check(Object message) {
+    private Status checkTunnel(Metadata headers, @Nullable SocketAddress caller) {
+        byte[] target = headers.get(TunnelService.TARGET);
+        if (target != null && !ByteString.copyFrom(target).equals(ownId)) {
+            return WRONG_TARGET;
+        }
+        byte[] stamp = Objects.requireNonNullElse(headers.get(TunnelService.HISTORY), new byte[0]);
+        return history.accepts(stamp, caller) ? Status.OK : OTHER_HISTORY;
+    }
+
+    private Status check(Object message, @Nullable SocketAddress caller) {
         if (message instanceof byte[]) {
             // A tunnel names its target in the call's headers.
             return Status.OK;
@@ -85,6 +106,9 @@ public final class TargetIdInterceptor implements ServerInterceptor {
         }
         if (!header.getReplyId().equals(ownId)) {
             return WRONG_TARGET;
+        }
+        if (!history.accepts(RequestStamps.of(header), caller)) {
+            return OTHER_HISTORY;
         }
         return isTrusted.test(header.getRequestorId().toStringUtf8()) ? Status.OK : UNVERIFIED;
     }

@@ -1,5 +1,6 @@
 package io.peerlink.server.raft.tunnel;
 
+import io.peerlink.server.raft.HistoryCheck;
 import io.peerlink.server.raft.LogUnavailableException;
 import io.peerlink.server.raft.RouterStatus.Member;
 import java.nio.charset.StandardCharsets;
@@ -35,6 +36,7 @@ public final class TunnelClient implements Tunnel.Dialer, AutoCloseable {
     private static final int MESSAGE_BYTES_MAX = 64 << 20;
 
     private final @Nullable GrpcTlsConfig tls;
+    private final HistoryCheck history;
     private final Map<String, Connection> connections = new HashMap<>();
     private @Nullable EventLoopGroup loop;
     private boolean closed;
@@ -49,7 +51,8 @@ public final class TunnelClient implements Tunnel.Dialer, AutoCloseable {
     }
 
     /** @param tls null for plain text */
-    public TunnelClient(@Nullable GrpcTlsConfig tls) {
+    public TunnelClient(@Nullable GrpcTlsConfig tls, HistoryCheck history) {
+        this.history = history;
         this.tls = tls;
     }
 
@@ -57,7 +60,7 @@ public final class TunnelClient implements Tunnel.Dialer, AutoCloseable {
     public Tunnel open(Member router, byte[] first, Tunnel.Listener listener) {
         ManagedChannel channel = channel(router.raftAddress());
         Opened tunnel = new Opened(channel, first, listener);
-        tunnel.start(router.raftId());
+        tunnel.start(router.raftId(), history.stampFor(router.raftId()));
         return tunnel;
     }
 
@@ -129,10 +132,11 @@ public final class TunnelClient implements Tunnel.Dialer, AutoCloseable {
             this.listener = listener;
         }
 
-        private void start(String raftId) {
+        private void start(String raftId, byte[] stamp) {
             boolean connected = channel.getState(false) == ConnectivityState.READY;
             Metadata headers = new Metadata();
             headers.put(TunnelService.TARGET, raftId.getBytes(StandardCharsets.UTF_8));
+            headers.put(TunnelService.HISTORY, stamp);
             call.start(this, headers);
             call.request(Integer.MAX_VALUE);
             if (connected) {

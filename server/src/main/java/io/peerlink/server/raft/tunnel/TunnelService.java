@@ -25,6 +25,10 @@ public final class TunnelService {
     public static final Metadata.Key<byte[]> TARGET =
             Metadata.Key.of("peerlink-target-bin", Metadata.BINARY_BYTE_MARSHALLER);
 
+    /** The stamp of the caller's history. Routers before version 0.7.0 omit it. */
+    public static final Metadata.Key<byte[]> HISTORY =
+            Metadata.Key.of("peerlink-history-bin", Metadata.BINARY_BYTE_MARSHALLER);
+
     static final MethodDescriptor<byte[], byte[]> METHOD = MethodDescriptor.newBuilder(new Bytes(), new Bytes())
             .setType(MethodDescriptor.MethodType.BIDI_STREAMING)
             .setFullMethodName(NAME + "/Tunnel")

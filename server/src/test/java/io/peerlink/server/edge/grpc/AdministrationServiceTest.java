@@ -50,6 +50,7 @@ import io.peerlink.server.raft.LinearizableReads;
 import io.peerlink.server.raft.LogUnavailableException;
 import io.peerlink.server.raft.NotLeaderException;
 import io.peerlink.server.raft.RouterStatus;
+import io.peerlink.server.raft.Stubs;
 import io.peerlink.server.raft.node.FakeMembership;
 import io.peerlink.server.submit.CommandBatcher;
 import io.peerlink.statemachine.Formats;
@@ -271,6 +272,7 @@ final class AdministrationServiceTest {
                 AdministrationServiceTest::status,
                 FakeMembership.makingCheckpoints(checkpoints::incrementAndGet),
                 data,
+                Stubs.history("n1"),
                 () -> Optional.of(newest),
                 () -> new RouterLoad(0, 0, 0, 0, 0),
                 new RouterClient(Optional.empty()),
@@ -285,6 +287,7 @@ final class AdministrationServiceTest {
         CommandLog log = batch -> new CompletableFuture<>();
         return new EdgeContext(
                 config,
+                System::currentTimeMillis,
                 new CommandBatcher(log, config.raft(), InstantSource.system(), threads),
                 new Dispatcher(proof, threads),
                 leadership,

@@ -87,6 +87,7 @@ public abstract class EdgeFixture {
     final ClusterFormat format = new ClusterFormat(appliedFormat::get);
     final EdgeContext context = new EdgeContext(
             config,
+            batcher::clockMs,
             batcher,
             noDeliveries(),
             leadership,
@@ -117,7 +118,13 @@ public abstract class EdgeFixture {
             new UnaryAdmission(config.limits(), format, batcher, context.limits(), context.observer(), mapper),
             batcher);
     final JwtLogin jwts = new JwtLogin(
-            context.issuers(), writes, leadership, format, config.access().registration(), Runnable::run);
+            context.issuers(),
+            context.clock(),
+            writes,
+            leadership,
+            format,
+            config.access().registration(),
+            Runnable::run);
 
     private static Dispatcher noDeliveries() {
         Dispatcher dispatcher = new Dispatcher(new NoReads(), Executors.newSingleThreadExecutor());

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 import io.peerlink.net.LocalPorts;
 import io.peerlink.server.config.ConfigLoader;
 import io.peerlink.server.config.ServerConfig;
+import io.peerlink.server.raft.Stubs;
 import io.peerlink.server.raft.election.LeaderContactTracker;
 import io.peerlink.server.raft.replication.CatchUpTracker;
 import io.peerlink.server.raft.replication.ExpeditedRouters;
@@ -82,6 +83,7 @@ final class RatisTrio implements AutoCloseable {
                 new ExpeditedRouters(System::nanoTime),
                 new TunnelService(),
                 damage -> {},
+                Stubs.history(id),
                 sender -> true,
                 Optional.empty());
         GrpcConfigKeys.Server.setServicesCustomizer(parameters, (builder, types) -> {

@@ -2,11 +2,15 @@ package io.peerlink.server.raft.transport;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.peerlink.server.raft.HistoryCheck;
+import io.peerlink.server.raft.Stubs;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.apache.ratis.proto.RaftProtos.RaftClientRequestProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
+import org.apache.ratis.proto.grpc.RaftServerProtocolServiceGrpc;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.thirdparty.io.grpc.Metadata;
 import org.apache.ratis.thirdparty.io.grpc.MethodDescriptor;
@@ -17,6 +21,7 @@ import org.junit.jupiter.api.Test;
 final class TargetIdInterceptorTest {
     private final List<Object> delivered = new ArrayList<>();
     private final List<Status.Code> refusals = new ArrayList<>();
+    private HistoryCheck history = Stubs.history("n1");
 
     @Test
     void deliversARequestForThisRouter() {
@@ -56,6 +61,22 @@ final class TargetIdInterceptorTest {
         assertThat(refusals).containsExactly(Status.Code.UNAVAILABLE);
     }
 
+    @Test
+    void deliversOnlyTheRequestsOfItsOwnHistory() {
+        history = Stubs.history("n1", 100);
+        List<RequestVoteRequestProto> votes = Stream.of(
+                        RequestStamps.add(to("n1"), Stubs.history("n2", 100)),
+                        RequestStamps.add(to("n1"), Stubs.history("n2", 200)),
+                        to("n1"))
+                .map(envelope -> RequestVoteRequestProto.newBuilder()
+                        .setServerRequest(envelope)
+                        .build())
+                .toList();
+        votes.forEach(this::receive);
+        assertThat(delivered).containsExactly(votes.get(0));
+        assertThat(refusals).containsExactly(Status.Code.FAILED_PRECONDITION, Status.Code.FAILED_PRECONDITION);
+    }
+
     private static RaftRpcRequestProto to(String router) {
         return RaftRpcRequestProto.newBuilder()
                 .setReplyId(RaftPeerId.valueOf(router).toByteString())
@@ -63,7 +84,7 @@ final class TargetIdInterceptorTest {
     }
 
     private void receive(Object request) {
-        new TargetIdInterceptor("n1", sender -> !sender.equals("old"))
+        new TargetIdInterceptor("n1", history, sender -> !sender.equals("old"))
                 .interceptCall(new Call(), new Metadata(), (call, headers) -> new ServerCall.Listener<>() {
                     @Override
                     public void onMessage(Object message) {
@@ -94,8 +115,9 @@ final class TargetIdInterceptorTest {
         }
 
         @Override
+        @SuppressWarnings("unchecked")
         public MethodDescriptor<Object, Object> getMethodDescriptor() {
-            throw new UnsupportedOperationException();
+            return (MethodDescriptor<Object, Object>) (Object) RaftServerProtocolServiceGrpc.getRequestVoteMethod();
         }
     }
 }

@@ -4,6 +4,7 @@ import static io.peerlink.testing.Timeouts.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.peerlink.server.raft.RouterStatus.Member;
+import io.peerlink.server.raft.Stubs;
 import io.peerlink.server.raft.transport.TargetIdInterceptor;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -25,11 +26,22 @@ final class TunnelClientTest {
     void aConnectionToTheWrongRouterCarriesNothingAndIsReplaced() throws IOException {
         Server server = start("n1");
         String address = "127.0.0.1:" + server.getPort();
-        try (TunnelClient client = new TunnelClient(null)) {
+        try (TunnelClient client = new TunnelClient(null, Stubs.history("n9", 100))) {
             assertThat(end(client, new Member("n2", "", address))).isEqualTo(Tunnel.End.UNSENT);
             assertThat(end(client, new Member("n1", "", address))).isEqualTo(Tunnel.End.COMPLETED);
             assertThat(end(client, new Member("n1", "", address))).isEqualTo(Tunnel.End.COMPLETED);
             assertThat(connections).hasValue(2);
+        } finally {
+            server.shutdownNow();
+        }
+    }
+
+    @Test
+    void aTunnelFromAnotherHistoryCarriesNothing() throws IOException {
+        Server server = start("n1");
+        try (TunnelClient client = new TunnelClient(null, Stubs.history("n9", 200))) {
+            assertThat(end(client, new Member("n1", "", "127.0.0.1:" + server.getPort())))
+                    .isEqualTo(Tunnel.End.UNSENT);
         } finally {
             server.shutdownNow();
         }
@@ -42,7 +54,7 @@ final class TunnelClientTest {
             return new Ending(new CompletableFuture<>());
         });
         return service.addTo(NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0)))
-                .intercept(new TargetIdInterceptor(raftId, sender -> true))
+                .intercept(new TargetIdInterceptor(raftId, Stubs.history(raftId, 100), sender -> true))
                 .addTransportFilter(new ServerTransportFilter() {
                     @Override
                     public Attributes transportReady(Attributes attributes) {

@@ -25,7 +25,7 @@ public final class CredentialChecks {
         exchange.requireToken();
         return self(exchange).thenApply(credential -> {
             if (ticket.isPresent()) {
-                requireTicket(credential);
+                requireTicket(credential, exchange.services().context().clock().millis());
             }
             return credential;
         });
@@ -50,8 +50,8 @@ public final class CredentialChecks {
     }
 
     /** Requires a receive-only, short-lived token, because URLs end up in logs and browser histories. */
-    private static void requireTicket(GetSelfResponse credential) {
-        long latestMs = System.currentTimeMillis() + TICKET_LIFETIME_MAX.toMillis();
+    private static void requireTicket(GetSelfResponse credential, long nowMs) {
+        long latestMs = nowMs + TICKET_LIFETIME_MAX.toMillis();
         if (!credential.getScopesList().equals(List.of(TokenScope.SCOPE_RECEIVE))
                 || credential.getExpiresAtMs() == 0
                 || credential.getExpiresAtMs() > latestMs) {
