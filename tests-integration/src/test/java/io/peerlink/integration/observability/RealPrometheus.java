@@ -130,12 +130,14 @@ final class RealPrometheus {
                 .orElseThrow();
     }
 
+    private JsonArray firings(String alert) throws IOException, InterruptedException {
+        return query("ALERTS{alertname=\"" + alert + "\", alertstate=\"firing\"}[1h]");
+    }
+
     /** A scrape times out after a second here, so a short pause of a router makes an alert pending until the next scrape. It must never fire. */
     private void awaitInactive(String alert) throws IOException, InterruptedException {
         await(alert).untilAsserted(() -> assertThat(stateOf(alert)).isEqualTo("inactive"));
-        assertThat(query("ALERTS{alertname=\"" + alert + "\", alertstate=\"firing\"}[1h]"))
-                .as("the times at which %s has fired", alert)
-                .isEmpty();
+        assertThat(firings(alert)).as("the times at which %s has fired", alert).isEmpty();
     }
 
     @Test
@@ -172,7 +174,7 @@ final class RealPrometheus {
         awaitInactive("PeerLinkNobodyLeads");
         CLUSTER.routers().forEach(CLUSTER::kill);
         await("the no-leader alert fires, although only another cluster reports a leader")
-                .until(() -> !stateOf("PeerLinkNobodyLeads").equals("inactive"));
+                .until(() -> !firings("PeerLinkNobodyLeads").isEmpty());
         staging.stop(0);
         await("the alert for the other cluster's dead router")
                 .until(() -> !query("ALERTS{alertname=\"PeerLinkRouterDown\",job=\"" + OTHER_JOB + "\"}")
