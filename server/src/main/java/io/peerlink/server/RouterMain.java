@@ -8,6 +8,7 @@ import io.peerlink.server.raft.DamagedDataException;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
@@ -117,7 +118,7 @@ public final class RouterMain {
             reportFailure("hint: " + e.hint());
             Runtime.getRuntime().halt(EXIT_DAMAGED);
         } catch (IOException | RuntimeException e) {
-            reportFailure("error: the router cannot start: " + e.getMessage());
+            reportFailure("error: the router cannot start: " + describe(e));
             if (e instanceof AccessDeniedException || e.getCause() instanceof AccessDeniedException) {
                 reportFailure(
                         "hint: permission denied; if the router previously ran as another user, such as root, restore"
@@ -127,6 +128,17 @@ public final class RouterMain {
             Runtime.getRuntime().halt(EXIT_FAILED);
         }
         stopped.await();
+    }
+
+    /** Adds the root cause, because only that one names a full disk. */
+    private static String describe(Throwable failure) {
+        Throwable root = failure;
+        while (root.getCause() != null) {
+            root = root.getCause();
+        }
+        String message = String.valueOf(failure.getMessage());
+        String cause = Objects.requireNonNullElse(root.getMessage(), "");
+        return message.contains(cause) ? message : message + ": " + cause;
     }
 
     private static boolean isOpenForDevelopment(ServerConfig config) {

@@ -17,6 +17,7 @@ import io.peerlink.integration.support.TestPeer;
 import io.peerlink.integration.support.Tools;
 import io.peerlink.integration.torture.environment.Command;
 import io.peerlink.server.raft.storage.StoredData;
+import io.peerlink.statemachine.snapshot.CheckpointFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -81,11 +82,15 @@ final class FullDisksIT {
             for (Path volume : volumes) {
                 // A router that cannot create this file would halt before the vote.
                 Files.write(volume.resolve("disk.probe"), new byte[4096]);
-                assertThatIOException().isThrownBy(() -> Files.write(volume.resolve("ballast"), new byte[48 << 20]));
+                fill(volume);
             }
             // The leader transfers its leadership, which makes a follower vote.
             leader.stop();
             cluster.stop();
+            // A supervisor restarts a router before there is space.
+            CheckpointFiles.delete(leader.data().resolve("live"));
+            fill(leader.data());
+            assertThat(run(leader).assertStatus(1).errors()).contains("No space left on device");
             for (LocalRouter router : cluster.routers()) {
                 assertThat(vote(router)).content().contains("term=");
                 Files.delete(router.data().resolve("ballast"));
@@ -138,6 +143,10 @@ final class FullDisksIT {
             bob.reconnect();
             await().untilAsserted(() -> assertThat(bob.messages()).containsExactly(before, after));
         }
+    }
+
+    private static void fill(Path volume) {
+        assertThatIOException().isThrownBy(() -> Files.write(volume.resolve("ballast"), new byte[48 << 20]));
     }
 
     private long term() {
