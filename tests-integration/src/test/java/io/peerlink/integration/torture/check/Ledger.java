@@ -27,6 +27,7 @@ final class Ledger {
     private final LongIndex<List<Sent>> ownMessages = new LongIndex<>();
     private final Memberships memberships = new Memberships();
     private final Suspensions suspensions = new Suspensions();
+    private final ClockJumps clockJumps = new ClockJumps();
     private long events;
     private long endNanos;
     private long retentionNanos;
@@ -46,6 +47,7 @@ final class Ledger {
         events++;
         endNanos = event.nanos();
         suspensions.on(event);
+        clockJumps.on(event);
         switch (event.kind()) {
             case INVOKE -> invoked(event);
             case OK, FAIL, UNKNOWN -> ended(event);
@@ -87,6 +89,10 @@ final class Ledger {
     /** Returns the records of the job that an event is about. */
     JobRecords job(Event event) {
         return jobs.computeIfAbsent(event.place(), JobRecords::new);
+    }
+
+    ClockJumps clockJumps() {
+        return clockJumps;
     }
 
     Suspensions suspensions() {
@@ -220,7 +226,7 @@ final class Ledger {
 
     /** Returns the earliest time at which the routers may trim the message. */
     long keptUntil(Sent message) {
-        return trims() ? message.invoked + retentionNanos : Sent.NEVER;
+        return trims() ? clockJumps.earliestEnd(message.invoked, retentionNanos) : Sent.NEVER;
     }
 
     /** Returns the time of the last event. */

@@ -12,6 +12,8 @@ import static io.peerlink.integration.torture.history.WebhookEvents.receipt;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.peerlink.integration.torture.history.Event;
+import io.peerlink.integration.torture.history.Kind;
+import io.peerlink.integration.torture.history.Op;
 import io.peerlink.integration.torture.history.OutboxEvents;
 import io.peerlink.integration.torture.history.OutboxEvents.Copy;
 import io.peerlink.integration.torture.history.OutboxEvents.Erasure;
@@ -20,6 +22,7 @@ import io.peerlink.integration.torture.history.OutboxEvents.Source;
 import io.peerlink.integration.torture.history.OutboxEvents.State;
 import io.peerlink.integration.torture.history.OutboxEvents.Target;
 import io.peerlink.integration.torture.history.WebhookEvents;
+import io.peerlink.integration.torture.nemesis.FaultCatalogue;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -79,6 +82,18 @@ final class OutboxCheckerTest {
     void aMessageMayBeEarlyByNeitherClock() {
         assertThat(afterScheduling(DELAY, released(DUE_AT_MS - 1))).containsExactly("I25");
         assertThat(afterScheduling(DELAY.multipliedBy(3), released(DUE_AT_MS))).containsExactly("I25");
+    }
+
+    @Test
+    void aJumpOfAllClocksShortensOnlyTheDelaysThatAreRunning() {
+        int fault = FaultCatalogue.names().indexOf("clocks-corrected");
+        Event jumping = Event.of(Kind.FAULT, Op.NONE, -1, 0, 0).code(fault);
+        Event jumped = Event.of(Kind.VERIFIED, Op.NONE, -1, 0, 0).code(fault);
+        Event invoked = OutboxEvents.invoked(MESSAGE, Duration.ofMinutes(1));
+        Event early = received(0, 3, DUE_AT_MS);
+        assertThat(violations(invoked, jumping, jumped, early)).isEmpty();
+        assertThat(violations(jumping, invoked, early)).isEmpty();
+        assertThat(violations(jumping, jumped, invoked, early)).containsExactly("I25");
     }
 
     @Test

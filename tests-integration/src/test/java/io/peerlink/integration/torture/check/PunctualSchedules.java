@@ -61,15 +61,15 @@ final class PunctualSchedules extends Invariant {
             case OUTBOX_RECEIVED -> {
                 Scheduled message = byMessage.get(event.number());
                 if (message != null) {
-                    received(message, event);
+                    received(message, event, before.clockJumps());
                 }
             }
             default -> {}
         }
     }
 
-    private void received(Scheduled message, Event event) {
-        long earlyNanos = message.invoked.nanos() + message.invoked.extra() - event.nanos();
+    private void received(Scheduled message, Event event, ClockJumps jumps) {
+        long earlyNanos = jumps.earliestEnd(message.invoked.nanos(), message.invoked.extra()) - event.nanos();
         if (earlyNanos > TOLERANCE_NANOS) {
             violated(() -> message + " arrived " + Duration.ofNanos(earlyNanos).toMillis() + " ms early");
         }

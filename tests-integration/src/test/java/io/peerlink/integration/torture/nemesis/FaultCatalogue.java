@@ -51,7 +51,8 @@ public final class FaultCatalogue {
             new PartitionDuringAdd(),
             new NarrowLink(),
             new TransferLeader(),
-            new DiskFullElection());
+            new DiskFullElection(),
+            new CorrectedClocks());
 
     /** The default faults of a run with a rate. None of them overlaps another. */
     public static final List<String> UNDER_LOAD = List.of(
