@@ -4,6 +4,7 @@ import io.peerlink.relay.v1.LinkHello;
 import io.peerlink.relay.v1.LinkMessage;
 import io.peerlink.server.raft.RouterStatus.Member;
 import io.peerlink.server.raft.tunnel.Tunnel;
+import io.peerlink.statemachine.MemoryBudget;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -14,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /** The side of a link that opened it. It sends messages and requests, and receives acknowledgements and responses. Thread-safe. */
 final class OutgoingLink implements Tunnel.Listener {
     /** The link drops messages while this much is unacknowledged. That also bounds the receiver's queue. */
-    private static final long BACKLOG_BYTES_MAX = 16 << 20;
+    private static final long BACKLOG_BYTES_MAX = MemoryBudget.shrink(16 << 20);
 
     private final Member router;
     private final LinkThread thread;

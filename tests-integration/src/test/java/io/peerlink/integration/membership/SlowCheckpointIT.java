@@ -44,7 +44,7 @@ final class SlowCheckpointIT {
         new ClusterAdmin(CLUSTER.servers(), PATIENCE).checkpoint(slow.clientAddress());
         CLUSTER.kill(slow);
         LocalRouter leader = CLUSTER.leader();
-        long checkpoint = outrunTheLog(leader);
+        long checkpoint = outrunTheLog(CLUSTER, leader, BODIES);
         CLUSTER.killAll();
 
         try (ThrottledLink link = new ThrottledLink(slow.raftAddress(), LINK_BYTES_PER_SECOND, 0, Duration.ZERO)) {
@@ -73,22 +73,22 @@ final class SlowCheckpointIT {
     }
 
     /** Makes the leader purge the entries that a stopped follower needs, and returns the index of its checkpoint. */
-    private static long outrunTheLog(LocalRouter leader) {
-        long needed = CLUSTER.info(leader).log().committed() + 1;
-        try (TestPeer writer = CLUSTER.peer("writer");
-                TestPeer absent = CLUSTER.peer("absent")) {
+    static long outrunTheLog(TestCluster cluster, LocalRouter leader, int bodies) {
+        long needed = cluster.info(leader).log().committed() + 1;
+        try (TestPeer writer = cluster.peer("writer");
+                TestPeer absent = cluster.peer("absent")) {
             absent.leave();
-            for (int i = 0; i < BODIES; i++) {
+            for (int i = 0; i < bodies; i++) {
                 writer.client()
                         .send(OutgoingMessage.bytes(
                                 "absent", Incompressible.bytes(BODY_BYTES), "application/octet-stream"));
             }
         }
-        ClusterAdmin admin = new ClusterAdmin(CLUSTER.servers(), PATIENCE);
+        ClusterAdmin admin = new ClusterAdmin(cluster.servers(), PATIENCE);
         await().pollInterval(Duration.ofSeconds(1)).until(() -> {
             admin.checkpoint(leader.clientAddress());
             return CheckpointIT.firstLogIndex(leader) > needed;
         });
-        return CLUSTER.info(leader).log().checkpoint();
+        return cluster.info(leader).log().checkpoint();
     }
 }

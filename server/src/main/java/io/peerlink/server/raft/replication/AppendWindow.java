@@ -1,5 +1,6 @@
 package io.peerlink.server.raft.replication;
 
+import io.peerlink.statemachine.MemoryBudget;
 import java.time.Duration;
 import java.util.ArrayDeque;
 
@@ -15,7 +16,7 @@ final class AppendWindow {
     /** gRPC accepts this many bytes without blocking. */
     private static final long BYTES_MIN = 32 << 10;
 
-    private static final long BYTES_MAX = 16 << 20;
+    private static final long BYTES_MAX = MemoryBudget.shrink(16 << 20);
 
     /** A request can exceed the window, because it blocks the appender only if another one is in front of it. */
     private static final int WINDOWS_PER_REQUEST = 4;

@@ -2,6 +2,7 @@ package io.peerlink.server.raft.replication;
 
 import io.peerlink.server.raft.transport.RouterAddresses;
 import io.peerlink.statemachine.LogPosition;
+import io.peerlink.statemachine.MemoryBudget;
 import io.peerlink.statemachine.snapshot.Checkpoint;
 import io.peerlink.statemachine.snapshot.DamagedFileException;
 import java.io.IOException;
@@ -35,14 +36,16 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>It replaces Ratis' sender, whose one timeout cannot be raised for slow links. That sender keeps every chunk on the heap until the
  * timeout expires, even after the reply, and it also waits for the timeout after the connection has failed. This sender holds at most
- * {@value #CHUNKS_IN_FLIGHT} chunks and notices a failed connection at once.
+ * 16 chunks and notices a failed connection at once.
  */
 // Ratis workaround: snapshot-sender
 public final class CheckpointSender {
     /** A transfer fails when the follower acknowledges no chunk for this long. */
     static final Duration STALL_MAX = Duration.ofSeconds(30);
 
-    private static final int CHUNKS_IN_FLIGHT = 16;
+    /** Unsent chunks wait in direct memory, of which a small router has little. */
+    private static final int CHUNKS_IN_FLIGHT = Math.toIntExact(MemoryBudget.shrink(16));
+
     static final long POLL_MS = 100;
 
     private final RouterAddresses addresses;
