@@ -49,7 +49,7 @@ import_base_images() {
   mkdir -p "$root"/{etc,opt/java/openjdk,root,tmp,usr/{bin,lib,lib64,local/bin,sbin},var/lib}
   chmod 1777 "$root/tmp"
   ln -s usr/bin usr/lib usr/lib64 usr/sbin "$root"
-  for program in bash cat chmod cp dirname env find grep groupadd gzip head install ln locale mkdir mktemp readlink rm sed sh sleep tail \
+  for program in bash cat chmod cp dirname env find grep groupadd gzip head install ln locale mkdir mktemp mv readlink rm sed sh sleep tail \
     tar tr uname useradd; do
     programs+=("$(PATH=$PATH:/usr/sbin type -P "$program")")
   done
