@@ -11,6 +11,7 @@ declare module "node:fs" {
 
 declare module "react" {
   export function useEffect(effect: () => void | (() => void), dependencies?: readonly unknown[]): void;
+  export function useInsertionEffect(effect: () => void): void;
   export function useRef<T>(initial: T): { current: T };
   export function useState<T>(initial: T): [T, (value: T) => void];
   export function useSyncExternalStore<T>(subscribe: (listener: () => void) => () => void, current: () => T, onServer: () => T): T;

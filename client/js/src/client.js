@@ -78,6 +78,7 @@ export class PeerLinkClient {
     const credentials = new Credentials(options.token, limits);
     const http = new HttpApi(options, credentials);
     const client = new PeerLinkClient(options, credentials, http, await identify(http, limits, deadline));
+    credentials.bindTo(client.name);
     client.#connection.open();
     if (!(await until(() => client.#state !== undefined, deadline))) {
       const { refusals, lastError } = client.#connection;
@@ -368,6 +369,7 @@ export class PeerLinkClient {
       feed: this.#feed,
       readMarks: this.#readMarks,
       send: this.#send.bind(this),
+      requireOpen: this.#requireOpen.bind(this),
       timeoutMs: limitsOf(this.#options).requestTimeoutMs,
       stalled: (error) => {
         if (this.#state === "connected") this.#report(error);

@@ -13,6 +13,8 @@ export class Credentials {
   #stale = false;
   #failures = 0;
   #renewAt = 0;
+  /** @type {{name: string, token: string | undefined} | undefined} a client's peer, and the last token that is known to be that peer's */
+  #owner;
 
   /**
    * @param {import("./options.js").Options["token"]} source
@@ -32,6 +34,25 @@ export class Credentials {
     if (typeof this.#source !== "function") return this.#source;
     if (this.#stale && performance.now() >= this.#renewAt) this.#call = undefined;
     return (this.#call ??= this.#renew(this.#source));
+  }
+
+  /** @param {string} name the peer of the current token, to which all later tokens must belong */
+  bindTo(name) {
+    if (this.renewable) this.#owner = { name, token: this.#current };
+  }
+
+  /**
+   * Rejects the token of another peer, which the token function returns once the application has another user.
+   * @param {string | undefined} token
+   * @param {() => Promise<unknown>} identify asks a router whose token it is
+   */
+  async requireOwner(token, identify) {
+    if (!token || !this.#owner || token === this.#owner.token) return;
+    const { name } = this.#owner;
+    if (Object(await identify()).name !== name) {
+      throw new PeerLinkError("BAD_TOKEN", `the token function returned a token that is not ${name}'s`, { hint: "close this client, and connect one for the other user" });
+    }
+    this.#owner.token = token;
   }
 
   /** @param {string | undefined} token */

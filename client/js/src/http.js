@@ -503,6 +503,7 @@ export class HttpApi {
     for (let attempt = 1; ; attempt++) {
       const token = await this.#credentials.get();
       try {
+        await this.#credentials.requireOwner(token, () => this.#atAnyRouter("GET", "/v1/me", { signal: options.signal }, token));
         const result = await this.#atAnyRouter(method, path, options, token);
         this.#credentials.accepted(token);
         return /** @type {T} */ (result);

@@ -1,5 +1,5 @@
 // The entry `peerlink/react`. It is separate from the main entry, because it needs React 18 or later.
-import { useEffect, useRef, useState, useSyncExternalStore } from "react";
+import { useEffect, useInsertionEffect, useRef, useState, useSyncExternalStore } from "react";
 
 /** @import { PeerLinkClient } from "./client.js" */
 /** @import { ConversationItem, ConversationList, ConversationListOptions } from "./conversation-list.js" */
@@ -44,20 +44,15 @@ const snapshots = new WeakMap();
  * it open, so that its pending messages outlive the component. On a server, and without a source, the snapshot is empty.
  * @param {Timeline | PeerLinkClient | null | undefined} source
  * @param {string} [name] with a client: the peer or the group
- * @param {TimelineOptions} [options] with a client. They apply when the timeline opens, but it calls the latest `send` and `edit`.
+ * @param {TimelineOptions} [options] with a client. They apply when the timeline opens. A message or an edit goes to the `send` or `edit`
+ *     of the render in which it was written.
  * @returns {TimelineSnapshot}
  */
 export function useTimeline(source, name, options = {}) {
-  const latest = useLatest(options);
   const client = source && "timeline" in source && name ? source : undefined;
-  const opened = useOpened(client, name, (from) => {
-    const { send, edit } = latest.current;
-    return from.timeline(name ?? "", {
-      ...latest.current,
-      send: send && ((message) => (latest.current.send ?? send)(message)),
-      edit: edit && ((change) => (latest.current.edit ?? edit)(change)),
-    });
-  });
+  const opened = useOpened(client, name, (from) => from.timeline(name ?? "", options));
+  // This kind of effect runs before any other, which may send.
+  useInsertionEffect(() => opened?.replaceFunctions({ send: options.send, edit: options.edit }));
   return useSnapshot(source && "items" in source ? source : opened, NO_TIMELINE, (timeline) => {
     const { items, loaded, error, typists, hasOlder, hasNewer, trimmedUpTo } = timeline;
     return { timeline, items, loaded, error, typists, hasOlder, hasNewer, trimmedUpTo };
@@ -105,7 +100,10 @@ function useOpened(client, name, open) {
     try {
       const list = latest.current(client);
       setOpened({ client, name, list });
-      return () => list.close();
+      return () => {
+        list.close();
+        setOpened(undefined);
+      };
     } catch (error) {
       // The client reports its own end through onState and onError.
       if (error instanceof TypeError || error instanceof RangeError) throw error;

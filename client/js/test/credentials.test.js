@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { HttpApi } from "../src/index.js";
+import { sleep } from "../src/time.js";
 import { eventually, FakeCluster } from "./support/fake.js";
 
 const BAD_TOKEN = { code: "BAD_TOKEN" };
@@ -71,4 +72,25 @@ test("a token function that hangs is called again", { timeout: 5_000 }, async (t
   const client = await new FakeCluster().connect(t, { token: () => (calls++ === 0 ? new Promise(() => {}) : "jwt"), requestTimeoutMs: 20 });
 
   assert.equal(client.state, "connected");
+});
+
+test("a client makes no request with the token of the next user", async (t) => {
+  let [expired, current] = ["", "alice-1"];
+  const reactions = [];
+  const fetch = async ({ pathname }, { headers }) => {
+    const token = headers.get("Authorization").split(" ")[1];
+    if (token === expired) return refusal();
+    if (pathname === "/v1/me") return Response.json({ name: token.split("-")[0] });
+    reactions.push(token);
+    return new Response(null, { status: 204 });
+  };
+  const { http } = await new FakeCluster().connect(t, { token: () => current, fetch, reconnectMaxMs: 1 });
+
+  [expired, current] = [current, "ben-1"];
+  await assert.rejects(http.react("team/1", "👍"), { code: "BAD_TOKEN", retryable: true });
+  current = "alice-2";
+  await sleep(5);
+  await http.react("team/1", "👍");
+
+  assert.deepEqual(reactions, ["alice-2"]);
 });

@@ -158,3 +158,19 @@ test("a timeline that release 0.4.0 saved loads, and repeats its send", async (t
   await eventually(() => cluster.socket.sends.length === 1);
   assert.deepEqual([texts(), cluster.socket.sent("requests")[0].requests[0].send.idempotency_key], [["hello", "unsent"], "k"]);
 });
+
+test("a closed client posts nothing more to the application, whose cookie may be the next user's", async (t) => {
+  const posts = [];
+  const post = ({ text }) => new Promise((respond) => posts.push({ text, respond }));
+  const { client, timeline } = await open(t, { send: post, edit: post });
+  const results = [timeline.send("1"), timeline.send("2"), timeline.edit("alice~bob/9", "3"), timeline.edit("alice~bob/9", "4")];
+
+  void client.close();
+  for (const { respond } of posts) respond({ id: "alice~bob/1" });
+  await sleep(10);
+
+  assert.deepEqual(posts.map(({ text }) => text), ["1", "3"]);
+  assert.deepEqual((await Promise.all(results)).map(Boolean), [true, false, true, false]);
+  const { pending, changes } = JSON.parse(timeline.save());
+  assert.deepEqual([...pending, ...changes].map(({ body }) => atob(body)), ["2", "4"]);
+});

@@ -133,6 +133,7 @@ export class PendingChanges {
    */
   async #write(entry, before) {
     const { change } = entry;
+    const { relay } = this.#host.writer;
     const until = change.expiresAt ?? Infinity;
     const waits = (/** @type {Date | undefined} */ waitingUntil) => {
       entry.waitingUntil = waitingUntil;
@@ -143,7 +144,7 @@ export class PendingChanges {
       if (!this.#entries.has(entry)) return;
       if (before && this.#entries.has(before) && !before.applied && !before.error) throw closed();
       if (Date.now() > until) throw outcomeUnknown("it is too old to repeat");
-      await this.#host.writer.change(change, { until, waits });
+      await this.#host.writer.change(change, relay, { until, waits });
       entry.applied = true;
       // A retry of an earlier edit would undo this one, and a retraction leaves nothing to change.
       const isSuperseded = (/** @type {Entry} */ other) => (change.type === "retract" ? other.change.id === change.id : other.error && targetOf(other.change) === targetOf(change));

@@ -28,6 +28,7 @@ import { fromBase64, sendRequest } from "../messages.js";
  * @typedef {object} Entry
  * @property {Draft} draft
  * @property {PendingMessage} message
+ * @property {import("./writer.js").Relay} relay
  * @property {boolean} attempted whether the routers may have the message
  * @property {(sent: Sent | undefined) => void} [settle] present while the entry is in line
  */
@@ -124,7 +125,9 @@ export class PendingSends {
     const entry = this.#entries.get(key);
     if (!entry?.message.error) return undefined;
     const repeated = this.resume().get(key);
-    return repeated ?? this.#enqueue(entry.draft);
+    if (repeated) return repeated;
+    entry.relay = this.#host.writer.relay;
+    return this.#enqueue(entry.draft);
   }
 
   /** Repeats the interrupted sends that cannot be doubled, oldest first. Returns their results by key. */
@@ -188,7 +191,7 @@ export class PendingSends {
       changed();
     };
     entry.attempted = true;
-    const sent = await writer.send(message, draft.options, { until: draft.at + REPEATABLE_MS, waits });
+    const sent = await writer.send(message, draft.options, entry.relay, { until: draft.at + REPEATABLE_MS, waits });
     this.#entries.delete(draft.key);
     this.identify(draft.key, sent.id);
     for (const other of this.#entries.values()) other.draft.after = Math.max(other.draft.after, sent.sequence);
@@ -211,7 +214,7 @@ export class PendingSends {
     /** @type {PendingMessage} */
     const message = { key, pending: true, sender: this.#host.self, sentAt: new Date(at), ...content, error, repeats: isRepeatable(draft, error) };
     /** @type {Entry} */
-    const entry = Object.assign(this.#entries.get(key) ?? { draft, attempted: false }, { message, settle: undefined });
+    const entry = Object.assign(this.#entries.get(key) ?? { draft, relay: this.#host.writer.relay, attempted: false }, { message, settle: undefined });
     this.#entries.set(key, entry);
     return entry;
   }

@@ -11,17 +11,18 @@ import { retryAfterMs } from "../time.js";
 /** @typedef {{id: string, text: string, body: Uint8Array, version?: number, signal: AbortSignal}} RelayedEdit */
 /** @typedef {(message: RelayedSend) => Promise<Response | {id: string}>} SendFunction a response must have the message's `id` in its JSON */
 /** @typedef {(edit: RelayedEdit) => Promise<unknown>} EditFunction */
+/** @typedef {Pick<import("./timeline.js").Host, "timeoutMs" | "requireOpen">} Client */
 
 const HINT = "correct the text, or discard it";
 
 /**
  * @param {SendFunction} send
  * @param {Omit<RelayedSend, "signal">} message
- * @param {number} timeoutMs
+ * @param {Client} client
  * @returns {Promise<import("../messages.js").Sent>}
  */
-export async function relaySend(send, message, timeoutMs) {
-  const text = await call(timeoutMs, async (signal) => {
+export async function relaySend(send, message, client) {
+  const text = await call(client, async (signal) => {
     const result = await accepted(await send({ ...message, signal }));
     return isResponse(result) ? result.text() : JSON.stringify(result);
   });
@@ -36,19 +37,21 @@ export async function relaySend(send, message, timeoutMs) {
 /**
  * @param {EditFunction} edit
  * @param {Omit<RelayedEdit, "signal">} change
- * @param {number} timeoutMs
+ * @param {Client} client
  */
-export function relayEdit(edit, change, timeoutMs) {
-  return call(timeoutMs, async (signal) => accepted(await edit({ ...change, signal })));
+export function relayEdit(edit, change, client) {
+  return call(client, async (signal) => accepted(await edit({ ...change, signal })));
 }
 
 /**
  * @template T
- * @param {number} timeoutMs
+ * @param {Client} client
  * @param {(signal: AbortSignal) => Promise<T>} post
  * @returns {Promise<T>}
  */
-async function call(timeoutMs, post) {
+async function call({ timeoutMs, requireOpen }, post) {
+  // After a logout, the application's cookie or token may belong to the next user.
+  requireOpen();
   const abort = new AbortController();
   const timer = setTimeout(() => abort.abort(), timeoutMs);
   /** @type {Promise<never>} */

@@ -36,6 +36,7 @@ import { Writer } from "./writer.js";
  * @property {import("../live/feed.js").Feed} feed
  * @property {import("../read-marks.js").ReadMarks} readMarks
  * @property {(to: string, content: Uint8Array, options: SendOptions) => Promise<Sent>} send
+ * @property {() => void} requireOpen throws once the client has begun to close
  * @property {number} timeoutMs
  * @property {(error: PeerLinkError) => void} stalled
  * @property {(error: PeerLinkError) => void} report
@@ -157,7 +158,7 @@ export class Timeline {
     void this.loadNewest();
     this.#typing.sent();
     // A cluster without revisions may also be too old for idempotency keys.
-    return this.#sends.add(content, options, { after: this.#window.last, keyed: this.#reader.revision !== null || this.#writer.sendsThroughApplication });
+    return this.#sends.add(content, options, { after: this.#window.last, keyed: this.#reader.revision !== null || this.#writer.relay.send !== undefined });
   }
 
   /**
@@ -211,6 +212,15 @@ export class Timeline {
   discard(key) {
     this.#changes.discard(this.#idOf(key) ?? key);
     this.#sends.discard(key);
+  }
+
+  /**
+   * Replaces the options `send` and `edit`, if the timeline was opened with them. Pending messages and edits keep their functions.
+   * @param {Pick<TimelineOptions, "send" | "edit">} functions
+   */
+  replaceFunctions({ send, edit, ...unknown }) {
+    reportUnknown("replaceFunctions", unknown);
+    this.#writer.replaceRelay({ send, edit });
   }
 
   /** Marks the messages up to the newest shown one as read, as soon as they are confirmed. A repeated call costs nothing. */

@@ -6,6 +6,8 @@ import { RepeatedCalls } from "./repeated-calls.js";
 
 /** @import { Repetition } from "./repeated-calls.js" */
 
+/** @typedef {Pick<import("./timeline.js").TimelineOptions, "send" | "edit">} Relay the application's functions */
+
 /** Passes a timeline's sends and changes to the routers or to the application, and repeats them. Its callers keep the order. */
 export class Writer {
   #host;
@@ -16,41 +18,49 @@ export class Writer {
   /**
    * @param {import("./timeline.js").Host} host
    * @param {string} to
-   * @param {Pick<import("./timeline.js").TimelineOptions, "send" | "edit">} relay
+   * @param {Relay} relay
    */
   constructor(host, to, relay) {
-    for (const [name, value] of Object.entries(relay)) {
-      if (value !== undefined && typeof value !== "function") throw new TypeError(`${name} must be a function`);
-    }
+    requireFunctions(relay);
     this.#host = host;
     this.#to = to;
     this.#relay = relay;
     this.#calls = new RepeatedCalls(host.stalled);
   }
 
-  get sendsThroughApplication() {
-    return this.#relay.send !== undefined;
+  /** The functions for a write that begins now. The write keeps them, because later ones may act for another user. */
+  get relay() {
+    return this.#relay;
+  }
+
+  /** @param {Relay} relay */
+  replaceRelay(relay) {
+    const { send, edit } = this.#relay;
+    const replaced = { send: send && (relay.send ?? send), edit: edit && (relay.edit ?? edit) };
+    requireFunctions(replaced);
+    this.#relay = replaced;
   }
 
   /**
    * @param {import("./pending.js").PendingMessage} message
    * @param {import("../messages.js").SendOptions} options
+   * @param {Relay} relay
    * @param {Repetition} repetition
    */
-  send({ key, body, text, contentType, headers, inReplyTo }, options, repetition) {
-    const { send } = this.#relay;
+  send({ key, body, text, contentType, headers, inReplyTo }, options, { send }, repetition) {
     // The session itself resends a request during an outage.
     if (!send) return this.#calls.run(() => this.#host.send(this.#to, body, options), { ...repetition, onlyAtLimits: true });
     const message = { to: this.#to, text, body, contentType, headers, inReplyTo, idempotencyKey: options.idempotencyKey ?? key };
-    return this.#calls.run(() => relaySend(send, message, this.#host.timeoutMs), repetition);
+    return this.#calls.run(() => relaySend(send, message, this.#host), repetition);
   }
 
   /**
    * @param {import("./changes.js").Change} change
+   * @param {Relay} relay
    * @param {Repetition} repetition
    */
-  change(change, repetition) {
-    return this.#calls.run(() => this.#request(change), repetition);
+  change(change, relay, repetition) {
+    return this.#calls.run(() => this.#request(change, relay), repetition);
   }
 
   wake() {
@@ -63,16 +73,24 @@ export class Writer {
 
   /**
    * @param {import("./changes.js").Change} change
+   * @param {Relay} relay
    * @returns {Promise<unknown>}
    */
-  #request(change) {
-    const { http, timeoutMs } = this.#host;
+  #request(change, { edit }) {
+    const { http } = this.#host;
     const { id } = change;
     if (change.type === "retract") return http.retract(id);
     if (change.type !== "edit") return http[change.type](id, change.key);
     const body = fromBase64(change.body);
     const text = decodeText(body, "");
     const { version } = change;
-    return this.#relay.edit ? relayEdit(this.#relay.edit, { id, text, body, version }, timeoutMs) : editWithVersion(http, id, change.isText ? text : body, { version });
+    return edit ? relayEdit(edit, { id, text, body, version }, this.#host) : editWithVersion(http, id, change.isText ? text : body, { version });
+  }
+}
+
+/** @param {Relay} relay */
+function requireFunctions(relay) {
+  for (const [name, value] of Object.entries(relay)) {
+    if (value !== undefined && typeof value !== "function") throw new TypeError(`${name} must be a function`);
   }
 }

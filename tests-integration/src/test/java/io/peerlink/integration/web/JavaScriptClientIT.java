@@ -48,6 +48,15 @@ final class JavaScriptClientIT {
 
     @Test
     @Tag("extended")
+    void theReactHooksWork() throws Exception {
+        requirePackages();
+
+        assertThat(run("exec node --test-reporter=tap \"$PACKAGE/test/react.js\""))
+                .contains("keep their function", "# fail 0");
+    }
+
+    @Test
+    @Tag("extended")
     @RouterProcesses(1)
     void theClientLivesThroughAFailover() throws Exception {
         runAndExpectLeaderKill("cluster.js", "nothing is lost or doubled");
@@ -132,8 +141,14 @@ final class JavaScriptClientIT {
                 .isEmpty();
     }
 
+    private static void requirePackages() {
+        Tools.require(
+                Files.exists(COMPILER) && Files.exists(PACKAGE.resolve("node_modules/react")),
+                "the npm packages are not installed; run npm ci in client/js");
+    }
+
     private void install() throws IOException, InterruptedException {
-        Tools.require(Files.exists(COMPILER), "the npm packages are not installed; run npm ci in client/js");
+        requirePackages();
         Files.writeString(directory.resolve("package.json"), "{}");
         run("npm pack --offline \"$PACKAGE\" && npm install --offline --no-audit --no-fund ./peerlink-*.tgz");
     }
