@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that a back end's request changes what it names, and nothing else. The router needs no credential from an operator. */
@@ -108,6 +109,50 @@ final class WebBackEndIT {
         api.put("/v1/me/profile", "{'listed':false}").expect(204);
 
         assertThat(profile(api)).isEqualTo("Support Ask us false [\"staff\"]");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '`',
+            value = {
+                "{'display_name':'Ida','description':null} | `Ida  true [\"gold\"]`",
+                "{'description':null} | `Ida Lund  true [\"gold\"]`",
+                "{'display_name':null} | ` Buyer true [\"gold\"]`",
+                "{'tags':null,'listed':false} | Ida Lund Buyer false []",
+                "{'display_name':null,'description':null,'tags':null} | `  true []`",
+                "{'listed':null,'suspended':null} | Ida Lund Buyer true [\"gold\"]",
+                "{'display_name':null,'description':null,'tags':null,'listed':null,'suspended':false}"
+                        + " | Ida Lund Buyer true [\"gold\"]"
+            })
+    void nullClearsAFieldOfAUser(String change, String expected) {
+        String subject = "ida-" + name;
+        api.put(user(subject), "{'display_name':'Ida Lund','description':'Buyer','tags':['gold']}")
+                .expect(200);
+
+        api.put(user(subject), change).expect(200);
+
+        assertThat(profile(api.as(SHOP.valid(subject)))).isEqualTo(expected);
+    }
+
+    @Test
+    void nullNeitherListsNorRestoresAUser() {
+        api.put(user("una"), "{'suspended':true}").expect(200);
+
+        operator.put(user("una"), "{'description':null,'suspended':null}").expect(200);
+
+        assertThat(api.get(user("una")).text("suspended")).isEqualTo("true");
+        api.put(user("una"), "{'suspended':false}").expect(200);
+        assertThat(profile(api.as(SHOP.valid("una")))).isEqualTo("  false []");
+    }
+
+    @Test
+    void nullBesideTheListingReplacesAPeersProfile() {
+        api.put("/v1/me/profile", "{'description':'Call 555-0100'}").expect(204);
+
+        api.put("/v1/me/profile", "{'listed':true,'description':null}").expect(204);
+
+        assertThat(profile(api)).isEqualTo("  true []");
     }
 
     private static String profile(WebClient peer) {

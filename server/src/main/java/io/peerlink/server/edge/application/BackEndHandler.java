@@ -25,6 +25,7 @@ import io.peerlink.server.raft.LinearizableReads;
 import io.peerlink.server.submit.CommandBatcher;
 import io.peerlink.statemachine.Outcome;
 import io.peerlink.statemachine.StateView;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -88,7 +89,11 @@ public final class BackEndHandler {
         if (!request.hasProfile()) {
             return request;
         }
-        Profile stored = view.chat().profile(name).map(ProfileMapper::profile).orElse(Profile.getDefaultInstance());
+        Optional<Profile> found = view.chat().profile(name).map(ProfileMapper::profile);
+        if (found.isEmpty() && request.getKeepAbsentProfile()) {
+            return request.toBuilder().clearProfile().build();
+        }
+        Profile stored = found.orElse(Profile.getDefaultInstance());
         Profile.Builder profile = request.getProfile().toBuilder();
         if (request.getKeepDisplayName()) {
             profile.setDisplayName(stored.getDisplayName());

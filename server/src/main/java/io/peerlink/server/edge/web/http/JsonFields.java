@@ -14,7 +14,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** The fields of a request's JSON body. A field that is null counts as absent. Bad input throws {@link Problem}. */
+/**
+ * The fields of a request's JSON body. A field that is null counts as absent, except for {@link #has} and {@link #isNull}. Bad input
+ * throws {@link Problem}.
+ */
 public final class JsonFields {
     private final JsonObject object;
 
@@ -41,6 +44,14 @@ public final class JsonFields {
 
     private Optional<JsonElement> find(String name) {
         return Optional.ofNullable(object.get(name)).filter(value -> !value.isJsonNull());
+    }
+
+    public boolean has(String name) {
+        return object.has(name);
+    }
+
+    public boolean isNull(String name) {
+        return object.has(name) && object.get(name).isJsonNull();
     }
 
     public Optional<String> optionalText(String name) {

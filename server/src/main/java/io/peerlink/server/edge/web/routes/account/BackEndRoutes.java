@@ -41,23 +41,15 @@ public final class BackEndRoutes {
     private static CompletableFuture<Reply> putUser(Exchange exchange) {
         PutUserRequest.Builder request =
                 PutUserRequest.newBuilder().setIssuer(exchange.path("issuer")).setSubject(exchange.path("subject"));
-        // Any of these fields makes the profile present.
-        exchange.fields()
-                .optionalText("display_name")
-                .ifPresentOrElse(
-                        name -> request.getProfileBuilder().setDisplayName(name),
-                        () -> request.setKeepDisplayName(true));
-        exchange.fields()
-                .optionalText("description")
-                .ifPresentOrElse(
-                        text -> request.getProfileBuilder().setDescription(text),
-                        () -> request.setKeepDescription(true));
-        exchange.fields()
-                .texts("tags")
-                .ifPresentOrElse(tags -> request.getProfileBuilder().addAllTags(tags), () -> request.setKeepTags(true));
-        exchange.fields()
-                .optionalFlag("listed")
-                .ifPresent(listed -> request.getProfileBuilder().setListed(listed));
+        ProfileFields fields = ProfileFields.of(exchange.fields());
+        if (fields.hasValue() || !fields.named().isEmpty()) {
+            request.setProfile(fields.profile())
+                    .setKeepDisplayName(!fields.named().contains("display_name"))
+                    .setKeepDescription(!fields.named().contains("description"))
+                    .setKeepTags(!fields.named().contains("tags"))
+                    // A new profile would put the user into the directory.
+                    .setKeepAbsentProfile(!fields.hasValue());
+        }
         exchange.fields().optionalFlag("suspended").ifPresent(request::setSuspended);
         return exchange.callIdempotent(
                         exchange.isOperator() ? Operations.PUT_ANY_USER : Operations.PUT_USER, request::build)

@@ -14,7 +14,6 @@ import io.peerlink.server.edge.web.http.Route;
 import io.peerlink.server.edge.web.routes.common.Json;
 import io.peerlink.server.edge.web.routes.message.MessageRoutes;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** The routes for profiles and the peer directory. */
@@ -72,22 +71,14 @@ public final class DirectoryRoutes {
 
     /** Replaces the profile. A request that names only {@code listed} keeps the other fields. */
     private static CompletableFuture<Reply> publish(Exchange exchange) {
-        Optional<String> displayName = exchange.fields().optionalText("display_name");
-        Optional<String> description = exchange.fields().optionalText("description");
-        Optional<List<String>> tags = exchange.fields().texts("tags");
-        Optional<Boolean> listed = exchange.fields().optionalFlag("listed");
-        if (listed.isPresent() && displayName.isEmpty() && description.isEmpty() && tags.isEmpty()) {
-            boolean wanted = listed.get();
+        ProfileFields fields = ProfileFields.of(exchange.fields());
+        if (fields.profile().hasListed() && fields.named().isEmpty()) {
+            boolean wanted = fields.profile().getListed();
             return profile(exchange, "")
                     .thenCompose(
                             own -> submit(exchange, own.getProfile().toBuilder().setListed(wanted)));
         }
-        Profile.Builder profile = Profile.newBuilder()
-                .setDisplayName(displayName.orElse(""))
-                .setDescription(description.orElse(""))
-                .addAllTags(tags.orElse(List.of()));
-        listed.ifPresent(profile::setListed);
-        return submit(exchange, profile);
+        return submit(exchange, fields.profile().toBuilder());
     }
 
     private static CompletableFuture<Reply> submit(Exchange exchange, Profile.Builder profile) {
