@@ -368,7 +368,7 @@ export class PeerLinkClient {
       http: this.http,
       feed: this.#feed,
       readMarks: this.#readMarks,
-      send: this.#send.bind(this),
+      sendBatch: this.#sendBatch.bind(this),
       requireOpen: this.#requireOpen.bind(this),
       timeoutMs: limitsOf(this.#options).requestTimeoutMs,
       stalled: (error) => {
@@ -400,6 +400,16 @@ export class PeerLinkClient {
     const sent = /** @type {Sent} */ (await this.#submit({ ...sendRequest(to, content, options), isWanted }));
     this.#feed.sent(sent.conversation);
     return sent;
+  }
+
+  /** @type {import("./timeline/timeline.js").Host["sendBatch"]} */
+  #sendBatch(sends) {
+    if (this.#failure) return [Promise.reject(this.#failure)];
+    return this.#outbox.submitBatch(sends).map(async (outcome) => {
+      const sent = /** @type {Sent} */ (await outcome);
+      this.#feed.sent(sent.conversation);
+      return sent;
+    });
   }
 
   /** @param {Parameters<Outbox["submit"]>[0]} item */

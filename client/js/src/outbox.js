@@ -12,13 +12,20 @@ const LARGE_FILES = "store the content elsewhere and send a reference; see docs/
  * @property {number} bytes
  * @property {number} bodyBytes
  * @property {(() => boolean) | undefined} isWanted while it holds, a written request waits for its outcome beyond the timeout
+ * @property {boolean} startsFrame
  * @property {(result: unknown) => void} resolve
  * @property {(error: PeerLinkError) => void} reject
  * @property {ReturnType<typeof setTimeout>} timer
  */
 
+/** @typedef {{request: Outgoing, bytes?: number, bodyBytes?: number, isWanted?: () => boolean}} Item */
+
 const FRAME_REQUESTS_MAX = 500;
 const FRAME_BYTES_MAX = 256 << 10;
+/** A router splits a frame into log commands of 256 KiB. These limits leave room for the fields that it adds to each request. */
+const BATCH_REQUESTS_MAX = 100;
+const BATCH_BYTES_MAX = 192 << 10;
+const UTF8_BYTES_PER_CHARACTER = 3;
 /** A transfer that has restarted this often may never complete, so its progress no longer postpones timeouts. */
 const RESTARTS_MAX = 3;
 const WANTED_CHECK_MS = 100;
@@ -58,10 +65,11 @@ export class Outbox {
   }
 
   /**
-   * @param {{request: Outgoing, bytes?: number, bodyBytes?: number, isWanted?: () => boolean}} item
+   * @param {Item} item
+   * @param {boolean} [startsFrame]
    * @returns {Promise<unknown>} a Sent for a send, or a Scheduled if it has a schedule
    */
-  submit({ request, bytes = 0, bodyBytes = 0, isWanted }) {
+  submit({ request, bytes = 0, bodyBytes = 0, isWanted }, startsFrame = false) {
     const { maxOutboxRequests, maxOutboxBytes, requestTimeoutMs } = this.#limits;
     return new Promise((resolve, reject) => {
       if (bytes > maxOutboxBytes) throw new PeerLinkError("BODY_TOO_LARGE", "the message is larger than maxOutboxBytes", { hint: `raise that option, or ${LARGE_FILES}` });
@@ -69,12 +77,31 @@ export class Outbox {
         throw new PeerLinkError("OUTBOX_FULL", "too many requests await their outcome", { hint: "await earlier sends", retryable: true });
       }
       /** @type {Entry} */
-      const entry = { request, bytes, bodyBytes, isWanted, resolve, reject, timer: setTimeout(() => this.#timeOut(entry), requestTimeoutMs) };
+      const entry = { request, bytes, bodyBytes, isWanted, startsFrame, resolve, reject, timer: setTimeout(() => this.#timeOut(entry), requestTimeoutMs) };
       this.#waiting.add(entry);
       this.#bytes += bytes;
       if (!this.#flushScheduled) queueMicrotask(() => this.#flush());
       this.#flushScheduled = true;
     });
+  }
+
+  /**
+   * Submits as many of the first items as a router applies at one instant, and at least one. A rate limit that refuses one of them also
+   * refuses the later ones.
+   * @param {Iterable<Item & {bytes: number, bodyBytes: number}>} items
+   */
+  submitBatch(items) {
+    const { maxOutboxRequests, maxOutboxBytes } = this.#limits;
+    const window = Math.min(maxOutboxRequests, this.#connection.attached?.unsettled_requests_max ?? 0);
+    const countMax = Math.min(BATCH_REQUESTS_MAX, window - this.size);
+    let room = Math.min(BATCH_BYTES_MAX, maxOutboxBytes - this.#bytes);
+    const batch = [];
+    for (const item of items) {
+      room -= item.bodyBytes + (item.bytes - item.bodyBytes) * UTF8_BYTES_PER_CHARACTER;
+      if (batch.length > 0 && (batch.length >= countMax || room < 0)) break;
+      batch.push(item);
+    }
+    return batch.map((item, index) => this.submit(item, index === 0 && batch.length > 1));
   }
 
   /** Writes all unsettled requests to a new stream. */
@@ -153,7 +180,7 @@ export class Outbox {
     for (let bytes = 0; this.#nextToWrite < end && requests.length < FRAME_REQUESTS_MAX; this.#nextToWrite++) {
       const entry = /** @type {Entry} */ (this.#unsettled.get(this.#nextToWrite));
       bytes += entry.bytes;
-      if (requests.length > 0 && bytes > FRAME_BYTES_MAX) break;
+      if (requests.length > 0 && (entry.startsFrame || bytes > FRAME_BYTES_MAX)) break;
       if (entry.request.send?.schedule && !supportsFormat14) this.#withhold(entry, "schedules");
       if (entry.request.send?.idempotency_key && !supportsFormat14) this.#withhold(entry, "idempotencyKey");
       if (entry.request.send?.order_key && !supportsFormat15) this.#withhold(entry, "orderKey");

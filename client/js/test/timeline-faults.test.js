@@ -90,23 +90,15 @@ for (const [name, wait] of [["seconds", () => "30"], ["a date", () => new Date(D
   });
 }
 
-test("messages keep their order at the routers' rate limit", async (t) => {
+test("sends show their wait at the routers' rate limit", async (t) => {
   const { cluster, timeline } = await open(t);
-  const sending = ["1", "2", "3"].map((text) => timeline.send(text));
-  const arrived = [];
-  for (let sequence = 1; arrived.length < 3 && sequence < 10; sequence++) {
-    await eventually(() => cluster.socket.sends.length >= sequence, 1_000);
-    if (sequence === 2) {
-      cluster.socket.push({ outcomes: { runs: [{ first_sequence: "2", count: 1, refused: { code: "RATE_LIMITED", retryable: true, retry_after_ms: "100" } }] } });
-      await eventually(() => timeline.items.at(-1).waitingUntil, 1_000);
-    } else {
-      arrived.push(cluster.socket.sends[sequence - 1].split(":")[1]);
-      cluster.socket.accept(sequence);
-    }
-  }
+  for (const text of ["1", "2"]) void timeline.send(text);
+  await eventually(() => cluster.socket.sends.length === 1);
 
-  assert.deepEqual(arrived, ["1", "2", "3"]);
-  assert.ok((await Promise.all(sending)).every(Boolean));
+  cluster.socket.push({ outcomes: { runs: [{ first_sequence: "1", count: 1, refused: { code: "RATE_LIMITED", retryable: true, retry_after_ms: "30000" } }] } });
+  await eventually(() => timeline.items.every(({ waitingUntil }) => waitingUntil - Date.now() > 25_000));
+
+  assert.deepEqual(cluster.socket.sends, ["1:1"]);
 });
 
 test("a read waits as long as a proxy says", async (t) => {

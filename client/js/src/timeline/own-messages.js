@@ -43,12 +43,11 @@ export class OwnMessages {
   async #identifySends() {
     const { name, http, sends } = this.#host;
     for (const { key, options } of sends.uncertain) {
+      if (!sends.uncertain.some((draft) => draft.key === key)) continue;
       if (!options.idempotencyKey) return false;
       const page = await http.history(name, { idempotency_key: options.idempotencyKey }).catch(() => undefined);
       if (!page) return false;
-      // The sends go in order, so the routers have none of the later ones either.
-      if (page.messages.length === 0) break;
-      sends.identify(key, page.messages[0].id);
+      if (page.messages.length > 0) sends.identify(key, page.messages[0].id);
     }
     return true;
   }

@@ -1,6 +1,7 @@
 import { decodeText } from "../charset.js";
 import { outcomeUnknown, PeerLinkError } from "../errors.js";
 import { fromBase64, sendRequest } from "../messages.js";
+import { isRateLimit } from "./repeated-calls.js";
 
 /** @import { SendOptions, Sent } from "../messages.js" */
 /** @import { TimelineMessage } from "./window.js" */
@@ -39,7 +40,10 @@ const BODY_BYTES_MAX = 32 << 20;
 export const REPEATABLE_MS = 23 * 3_600_000;
 const INTERRUPTIONS = ["OUTCOME_UNKNOWN", "UNAVAILABLE", "CLOSED"];
 
-/** The sends of a timeline, until the routers accept them or the user discards them. They go one at a time, so none overtakes a refused one. */
+/**
+ * The sends of a timeline, until the routers accept them or the user discards them. They go in batches, one batch at a time, so that none
+ * overtakes a send that waits for a rate limit.
+ */
 export class PendingSends {
   /** @type {Map<string, Entry>} */
   #entries = new Map();
@@ -47,6 +51,7 @@ export class PendingSends {
   #keys = new Map();
   #host;
   #sending = false;
+  #batchMax = SENDS_MAX;
   /** @type {Date | undefined} */
   #waitingUntil;
 
@@ -160,38 +165,72 @@ export class PendingSends {
     });
   }
 
+  get #line() {
+    return [...this.#entries.values()].filter(({ settle }) => settle);
+  }
+
   async #sendAll() {
     if (this.#sending) return;
     this.#sending = true;
-    const inLine = () => [...this.#entries.values()].filter(({ settle }) => settle);
-    for (let [entry] = inLine(); entry; [entry] = inLine()) {
+    this.#batchMax = SENDS_MAX;
+    const waits = (/** @type {Date | undefined} */ until) => {
+      this.#waitingUntil = until;
+      this.#host.changed();
+    };
+    for (let [first] = this.#line; first; [first] = this.#line) {
       try {
-        await this.#send(entry);
-      } catch (cause) {
-        const error = /** @type {PeerLinkError} */ (cause);
-        // The later sends must wait for the repeat of an interrupted one.
-        const failed = isRepeatable(entry.draft, error) ? inLine() : [entry];
-        for (const { draft, settle } of failed) {
-          this.#put(draft, error);
-          settle?.(undefined);
-        }
-        if (!INTERRUPTIONS.includes(error.code)) entry.attempted = false;
+        await this.#host.writer.repeatSends(() => this.#sendBatch(), { until: first.draft.at + REPEATABLE_MS, waits });
+      } catch (error) {
+        this.#fail(this.#line[0], /** @type {PeerLinkError} */ (error));
       }
       this.#host.changed();
     }
     this.#sending = false;
   }
 
-  /** @param {Entry} entry */
-  async #send(entry) {
-    const { self: sender, to, writer, accepted, changed } = this.#host;
+  /** Throws the error that the first send in line must wait for. */
+  async #sendBatch() {
+    const { writer, changed } = this.#host;
+    const line = this.#line.slice(0, this.#batchMax);
+    const outcomes = writer.send(line);
+    const batch = line.slice(0, outcomes.length);
+    const wasAttempted = batch.map(({ attempted }) => attempted);
+    for (const entry of batch) entry.attempted = true;
+    const results = await Promise.allSettled(outcomes);
+    /** @type {unknown} */
+    let obstacle;
+    results.forEach((result, index) => {
+      if (result.status === "fulfilled") return this.#accept(batch[index], result.value);
+      if (isRateLimit(result.reason)) batch[index].attempted = wasAttempted[index];
+      if (writer.waitsFor(result.reason)) obstacle ??= result.reason;
+      else this.#fail(batch[index], result.reason);
+    });
+    // Each refused request costs the routers a log record.
+    this.#batchMax = obstacle ? 1 : Math.min(SENDS_MAX, 2 * this.#batchMax);
+    changed();
+    if (obstacle && this.#line.length > 0) throw obstacle;
+  }
+
+  /**
+   * @param {Entry} entry
+   * @param {PeerLinkError} error
+   */
+  #fail(entry, error) {
+    // The later sends must wait for the repeat of an interrupted one.
+    for (const { draft, settle } of isRepeatable(entry.draft, error) ? this.#line : [entry]) {
+      this.#put(draft, error);
+      settle?.(undefined);
+    }
+    if (!INTERRUPTIONS.includes(error.code)) entry.attempted = false;
+  }
+
+  /**
+   * @param {Entry} entry
+   * @param {Sent} sent
+   */
+  #accept(entry, sent) {
+    const { self: sender, to, accepted } = this.#host;
     const { draft, message } = entry;
-    const waits = (/** @type {Date | undefined} */ until) => {
-      this.#waitingUntil = until;
-      changed();
-    };
-    entry.attempted = true;
-    const sent = await writer.send(message, draft.options, entry.relay, { until: draft.at + REPEATABLE_MS, waits });
     this.#entries.delete(draft.key);
     this.identify(draft.key, sent.id);
     for (const other of this.#entries.values()) other.draft.after = Math.max(other.draft.after, sent.sequence);

@@ -5,7 +5,6 @@ import { backoff, sleep } from "../time.js";
  * @typedef {object} Repetition
  * @property {number} until the time after which a repeat is not safe
  * @property {(until: Date | undefined) => void} waits called when a stated wait begins, and when it ends
- * @property {boolean} [onlyAtLimits] an outage is left to the caller
  */
 
 const RETRY_MIN_MS = 250;
@@ -41,13 +40,13 @@ export class RepeatedCalls {
    * @param {Repetition} repetition
    * @returns {Promise<T>}
    */
-  async run(call, { until, waits, onlyAtLimits }) {
+  async run(call, { until, waits }) {
     for (let failures = 0; ; failures++) {
       const woken = this.#woken.signal;
       try {
         return await call();
       } catch (error) {
-        if (!(error instanceof PeerLinkError) || !(isRateLimit(error) || (isOutage(error) && !onlyAtLimits))) throw error;
+        if (!(error instanceof PeerLinkError) || !(isRateLimit(error) || isOutage(error))) throw error;
         if (failures === Math.ceil(Math.log2(RETRY_MAX_MS / RETRY_MIN_MS))) this.#stalled(error);
         if (error.retryAfterMs || isRateLimit(error)) {
           const delayMs = error.retryAfterMs ?? backoff(failures, RETRY_MIN_MS, RETRY_MAX_MS);
@@ -68,15 +67,15 @@ export function closed() {
   return new PeerLinkError("CLOSED", "the timeline was closed during an outage", { hint: "pass the result of save() to the next timeline" });
 }
 
-/** @param {PeerLinkError} error */
-function isRateLimit(error) {
-  return ["RATE_LIMITED", "FANOUT_LIMITED"].includes(error.code);
+/** @param {unknown} error */
+export function isRateLimit(error) {
+  return error instanceof PeerLinkError && ["RATE_LIMITED", "FANOUT_LIMITED"].includes(error.code);
 }
 
 /**
  * A full inbox or an old cluster can last for days, so the user must learn of them.
- * @param {PeerLinkError} error
+ * @param {unknown} error
  */
-function isOutage(error) {
-  return isTransient(error) && error.code !== "UPGRADE_PENDING" && error.category !== "LIMITED";
+export function isOutage(error) {
+  return error instanceof PeerLinkError && isTransient(error) && error.code !== "UPGRADE_PENDING" && error.category !== "LIMITED";
 }

@@ -35,7 +35,8 @@ import { Writer } from "./writer.js";
  * @property {import("../http.js").HttpApi} http
  * @property {import("../live/feed.js").Feed} feed
  * @property {import("../read-marks.js").ReadMarks} readMarks
- * @property {(to: string, content: Uint8Array, options: SendOptions) => Promise<Sent>} send
+ * @property {(sends: Iterable<ReturnType<typeof import("../messages.js").sendRequest>>) => Promise<Sent>[]} sendBatch sends one or more
+ *     of the first messages
  * @property {() => void} requireOpen throws once the client has begun to close
  * @property {number} timeoutMs
  * @property {(error: PeerLinkError) => void} stalled

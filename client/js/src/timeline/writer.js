@@ -1,8 +1,8 @@
 import { decodeText } from "../charset.js";
-import { fromBase64 } from "../messages.js";
+import { fromBase64, sendRequest } from "../messages.js";
 import { editWithVersion } from "../stream.js";
 import { relayEdit, relaySend } from "./relay.js";
-import { RepeatedCalls } from "./repeated-calls.js";
+import { isOutage, isRateLimit, RepeatedCalls } from "./repeated-calls.js";
 
 /** @import { Repetition } from "./repeated-calls.js" */
 
@@ -42,16 +42,31 @@ export class Writer {
   }
 
   /**
-   * @param {import("./pending.js").PendingMessage} message
-   * @param {import("../messages.js").SendOptions} options
-   * @param {Relay} relay
+   * Sends one or more of the first messages once. A message is never stored ahead of one that a rate limit refuses.
+   * @param {import("./pending.js").Entry[]} line
+   * @returns {Promise<import("../messages.js").Sent>[]}
+   */
+  send(line) {
+    const [{ draft, message, relay }] = line;
+    if (!relay.send) return this.#host.sendBatch(this.#requests(line));
+    const { text, body, contentType, headers, inReplyTo } = message;
+    return [relaySend(relay.send, { to: this.#to, text, body, contentType, headers, inReplyTo, idempotencyKey: draft.options.idempotencyKey ?? draft.key }, this.#host)];
+  }
+
+  /**
+   * Whether a send waits until this error passes. The session itself resends a request during an outage.
+   * @param {unknown} error
+   */
+  waitsFor(error) {
+    return isRateLimit(error) || (this.#relay.send !== undefined && isOutage(error));
+  }
+
+  /**
+   * @param {() => Promise<void>} attempt throws only errors that a send waits for
    * @param {Repetition} repetition
    */
-  send({ key, body, text, contentType, headers, inReplyTo }, options, { send }, repetition) {
-    // The session itself resends a request during an outage.
-    if (!send) return this.#calls.run(() => this.#host.send(this.#to, body, options), { ...repetition, onlyAtLimits: true });
-    const message = { to: this.#to, text, body, contentType, headers, inReplyTo, idempotencyKey: options.idempotencyKey ?? key };
-    return this.#calls.run(() => relaySend(send, message, this.#host), repetition);
+  repeatSends(attempt, repetition) {
+    return this.#calls.run(attempt, repetition);
   }
 
   /**
@@ -69,6 +84,11 @@ export class Writer {
 
   close() {
     this.#calls.close();
+  }
+
+  /** @param {import("./pending.js").Entry[]} line */
+  *#requests(line) {
+    for (const { message, draft } of line) yield sendRequest(this.#to, message.body, draft.options);
   }
 
   /**
