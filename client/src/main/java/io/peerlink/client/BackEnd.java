@@ -53,6 +53,11 @@ public final class BackEnd {
                 .setProfile(Profile.wire(displayName, description, tags).setListed(listed)));
     }
 
+    /** Like {@link #putUser(String)}, and also changes some fields of the user's profile. Fails with BAD_PROFILE. */
+    public CompletableFuture<String> updateUser(String subject, ProfileUpdate update) {
+        return put(user(subject).mergeFrom(update.wire()));
+    }
+
     /** Like {@link #putUser(String)}, for a user of whom only the peer name is known, as in an export. The name may be a derived one. */
     public CompletableFuture<String> putUserByName(String name) {
         return put(user(name).setByName(true));
@@ -144,6 +149,11 @@ public final class BackEnd {
                 .thenApply(GroupMapper::result);
     }
 
+    /** Returns the peers that are banned from a managed group, by name. Fails with UNKNOWN_NAME, or with UPGRADE_PENDING before version 0.7.0. */
+    public CompletableFuture<List<String>> bans(String group) {
+        return Reads.bans(queries, issuer, group);
+    }
+
     /** Returns one page of the issuer's managed groups, by name. Paging is as in {@link Chat}. */
     public CompletableFuture<Page<GroupInfo>> groups(String cursor, int limit) {
         ListManagedGroupsRequest request = ListManagedGroupsRequest.newBuilder()
@@ -200,6 +210,15 @@ public final class BackEnd {
                 .<CompletableFuture<Long>>map(CompletableFuture::failedFuture)
                 .orElseGet(() ->
                         queries.call(Rpc.IMPORT_MESSAGES, request.build()).thenApply(ImportMessagesResponse::getLast));
+    }
+
+    /**
+     * Returns the record of what imports have applied.
+     *
+     * @param file identifies the import that uses the record, for example by a hash of its input
+     */
+    public ImportMarks importMarks(long file) {
+        return new ImportMarks(issuer, file, queries);
     }
 
     /** Returns the feed of the issuer's changed groups, on which {@link #follow} is built. */

@@ -30,7 +30,7 @@ public final class Feed {
      * @param trimmedUpTo no message up to this sequence is stored any longer
      * @param deleted whether the group is deleted
      * @param historyDeleted whether its messages can no longer be read
-     * @param settingsRevision an opaque value that changes with the settings and the members, and with the deletion
+     * @param settingsRevision an opaque value that changes with the settings, the members and the bans, and with the deletion
      */
     public record Entry(
             String group,
@@ -47,11 +47,18 @@ public final class Feed {
      * @param groups the changed groups
      * @param cursor the position for the next read, on any router
      * @param more true if another page follows at once
+     * @param erasedUsers the peer names of the issuer's users that were erased. Routers before version 0.7.0 report none.
      */
-    public record Changes(List<Entry> groups, String cursor, boolean more) {
-        /** Copies the list. */
+    public record Changes(List<Entry> groups, String cursor, boolean more, List<String> erasedUsers) {
+        /** Copies the lists. */
         public Changes {
             groups = List.copyOf(groups);
+            erasedUsers = List.copyOf(erasedUsers);
+        }
+
+        /** Describes a response without erased users. */
+        public Changes(List<Entry> groups, String cursor, boolean more) {
+            this(groups, cursor, more, List.of());
         }
     }
 
@@ -86,7 +93,10 @@ public final class Feed {
     private CompletableFuture<Changes> call(GetFeedRequest.Builder request) {
         return queries.call(Rpc.GET_FEED, request.setIssuer(issuer).build())
                 .thenApply(page -> new Changes(
-                        page.getGroupsList().stream().map(Feed::entry).toList(), page.getCursor(), page.getMore()));
+                        page.getGroupsList().stream().map(Feed::entry).toList(),
+                        page.getCursor(),
+                        page.getMore(),
+                        page.getErasedUsersList()));
     }
 
     private static Entry entry(FeedEntry entry) {

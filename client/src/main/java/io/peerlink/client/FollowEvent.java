@@ -25,7 +25,7 @@ public sealed interface FollowEvent {
     record Changed(String group, HistoryMessage message) implements FollowEvent {}
 
     /**
-     * The group is new to this follower, or its settings or members have changed. It precedes the group's first message.
+     * The group is new to this follower, or its settings, members or bans have changed. It precedes the group's first message.
      *
      * @param group the group's name
      * @param info its settings

@@ -10,4 +10,12 @@ public interface FollowHandler {
      *     as RATE_LIMITED, the follower waits and repeats the call instead.
      */
     void onEvent(FollowEvent event) throws Exception;
+
+    /**
+     * Reports that one of the issuer's users was erased, so that a copy of its profile can be deleted. The user need not be in any group. The
+     * rules of {@link #onEvent} apply. Routers before version 0.7.0 report none.
+     *
+     * @param name the user's peer name
+     */
+    default void onUserErased(String name) throws Exception {}
 }

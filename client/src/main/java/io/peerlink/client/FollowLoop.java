@@ -83,6 +83,12 @@ final class FollowLoop {
             for (Feed.Entry entry : page.get().groups()) {
                 report(entry);
             }
+            for (String user : page.get().erasedUsers()) {
+                calls.persist(() -> {
+                    handler.onUserErased(user);
+                    return user;
+                });
+            }
             cursor = page.get().cursor();
             if (!cursor.equals(after)) {
                 store.put(CURSOR_KEY, cursor);

@@ -10,6 +10,7 @@ import io.peerlink.protocol.v1.GetHistoryRequest;
 import io.peerlink.protocol.v1.GetHistoryResponse;
 import io.peerlink.protocol.v1.GetStatusRequest;
 import io.peerlink.protocol.v1.GetStatusResponse;
+import io.peerlink.protocol.v1.ListBansRequest;
 import io.peerlink.protocol.v1.ListBlockedRequest;
 import io.peerlink.protocol.v1.ListGroupsRequest;
 import io.peerlink.protocol.v1.ListInvitationsRequest;
@@ -215,6 +216,21 @@ final class Reads {
                 page -> new Rows<>(
                         page.getMembersList().stream().map(GroupMapper::member).toList(), page.getMore()),
                 GroupMember::peer);
+    }
+
+    static CompletableFuture<List<String>> bans(Queries queries, String issuer, String group) {
+        return pages(
+                "",
+                after -> queries.call(
+                        Rpc.LIST_BANS,
+                        ListBansRequest.newBuilder()
+                                .setIssuer(issuer)
+                                .setGroup(group)
+                                .setAfterPeer(after)
+                                .setPageSize(PAGE)
+                                .build()),
+                page -> new Rows<>(page.getPeersList(), page.getMore()),
+                Function.identity());
     }
 
     private record Rows<L>(List<L> items, boolean more) {}

@@ -25,7 +25,7 @@ public interface FeedView {
      */
     record Position(long epoch, long index, String group, Optional<String> listedUpTo) {}
 
-    record Page(List<Entry> entries, Position next, boolean more) {}
+    record Page(List<Entry> entries, List<String> erasedUsers, Position next, boolean more) {}
 
     /**
      * @param revision as the issuer's back end sees it

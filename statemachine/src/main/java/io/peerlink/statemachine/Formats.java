@@ -104,6 +104,9 @@ public final class Formats {
     }
 
     public static int of(BackEndCommand command) {
+        if (command.hasPutImportMarks()) {
+            return VERSION_0_7;
+        }
         if (command.hasImportMessages()) {
             return VERSION_0_6;
         }

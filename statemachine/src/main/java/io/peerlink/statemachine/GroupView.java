@@ -36,6 +36,15 @@ public interface GroupView {
     /** Returns the groups and queues with messages that the peer has left at least once, by name. */
     List<String> formerGroupsOf(String peer, String afterGroup, int groupsMax);
 
+    /** Returns the peers that are banned from the group, by name. */
+    List<String> bans(String group, String afterPeer, int peersMax);
+
+    /** Returns what imports have recorded under a key. A key that does not belong to the issuer appears unmarked. */
+    ImportMark importMark(String issuer, String name, String member, long message);
+
+    /** @param formerMember whether the key's member has left the group at least once */
+    record ImportMark(List<Long> files, List<Long> fields, boolean formerMember) {}
+
     /**
      * @param membership the viewer's; an owner's for the back end of a managed group
      * @param managedBy the issuer that manages it; empty for none

@@ -91,6 +91,17 @@ final class BackEndCommands {
         return build(backEnd, issuer, command);
     }
 
+    static Command mark(String backEnd, String issuer, long file, String name, String member, Long... fields) {
+        BackEndCommand.Builder command = BackEndCommand.newBuilder();
+        command.getPutImportMarksBuilder()
+                .setFile(file)
+                .addMarksBuilder()
+                .setName(name)
+                .setMember(member)
+                .addAllFields(List.of(fields));
+        return build(backEnd, issuer, command);
+    }
+
     private static Command build(String backEnd, String issuer, BackEndCommand.Builder command) {
         return Command.newBuilder()
                 .setBackEndCommand(

@@ -84,6 +84,8 @@ final class FeedTest {
                 scenario.next("api", Commands.setRole("a", "bob", Role.ROLE_ADMIN, false)),
                 scenario.next("bob", Commands.leaveGroup("a")),
                 BackEndCommands.putGroup("api", "shop", "a", "bob"),
+                scenario.next("api", Commands.remove("a", "cms", true)),
+                scenario.next("api", Commands.unban("a", "cms")),
                 scenario.next("api", Commands.delete("a")))) {
             assertThat(listedAfter(change)).as("%s", change).containsExactly("a");
         }
@@ -110,6 +112,29 @@ final class FeedTest {
         assertThat(scenario.view().timelines().changes("api", "a", before, 10))
                 .as("the reader must reload")
                 .isEmpty();
+    }
+
+    @Test
+    void anErasedUserIsListedForItsOwnIssuer() {
+        scenario.users("shop", "dan").peers("eve");
+        Stream.of("dan", "cyd", "eve").forEach(peer -> scenario.one(OutboxCommands.eraseSelf(peer)));
+
+        FeedView.Page page = feed().read("shop", cursor, 10).orElseThrow();
+        assertThat(page.erasedUsers()).containsExactly("dan");
+        assertThat(page.entries()).isEmpty();
+    }
+
+    @Test
+    void theFormatOfVersion06ListsNoBanAndNoErasedUser(Scenario old) {
+        old.format = Formats.VERSION_0_6;
+        old.users("shop", "ann").peers("api");
+        old.apply(BackEndCommands.grant("api", "shop"), BackEndCommands.putGroup("api", "shop", "x"));
+        FeedView.Position before = old.view().feed().now("shop");
+
+        old.execute("api", Commands.remove("x", "ann", true));
+        old.one(OutboxCommands.eraseSelf("ann"));
+
+        assertThat(old.view().feed().now("shop")).isEqualTo(before);
     }
 
     @Test

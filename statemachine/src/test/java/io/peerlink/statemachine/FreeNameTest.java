@@ -131,7 +131,7 @@ final class FreeNameTest {
                 .hasFieldOrPropertyWithValue("invited", 0);
     }
 
-    private static Command free(String name) {
+    static Command free(String name) {
         return Command.newBuilder()
                 .setFreeName(FreeName.newBuilder().setName(name))
                 .build();

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.peerlink.log.v1.BackEndCommand;
 import io.peerlink.log.v1.IssuerRules;
+import io.peerlink.statemachine.store.ColumnFamily;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -128,6 +129,37 @@ final class ImportTest {
         scenario.drain();
         assertThat(scenario.tablesWith("by ann")).isEmpty();
         assertThat(scenario.history("api", "room")).hasSize(500).containsOnly("(retracted)", "by bob");
+    }
+
+    @Test
+    void aMarkKeepsUnnamedFieldsAndTheLastFilesAndIgnoresARepeat() {
+        for (long file = 1; file <= 17; file++) {
+            scenario.one(BackEndCommands.mark("api", "shop", file, "room", "ann", file == 1 ? 5L : 0L, file));
+        }
+        scenario.one(BackEndCommands.mark("api", "shop", 2, "room", "ann", 99L, 99L));
+        scenario.restart();
+
+        GroupView.ImportMark mark = scenario.view().groups().importMark("shop", "room", "ann", 0);
+        assertThat(mark.fields()).containsExactly(5L, 17L);
+        assertThat(mark.files()).hasSize(16).startsWith(2L).endsWith(17L);
+        assertThat(scenario.view().groups().importMark("blog", "room", "ann", 0).files())
+                .isEmpty();
+    }
+
+    @Test
+    void marksNeedTheIssuersOwnNameAndEndWithIt() {
+        Stream.of("ann", "room", "cyd", "agent", "unused")
+                .forEach(name -> scenario.one(BackEndCommands.mark("api", "shop", 1, name, "", 1L)));
+        scenario.one(BackEndCommands.mark("api", "shop", 1, "ann", "bob", 1L));
+        assertThat(scenario.one(BackEndCommands.mark("agent", "shop", 1, "bob", "", 1L)))
+                .isInstanceOf(Outcome.Refused.class);
+        assertThat(scenario.rows()).containsEntry(ColumnFamily.IMPORT_MARKS, 2);
+
+        scenario.one(OutboxCommands.eraseSelf("ann"));
+        scenario.one(BackEndCommands.mark("api", "shop", 2, "ann", "", 1L));
+        scenario.execute("api", Commands.delete("room"));
+        scenario.one(FreeNameTest.free("room"));
+        assertThat(scenario.rows()).containsEntry(ColumnFamily.IMPORT_MARKS, 0);
     }
 
     @Test

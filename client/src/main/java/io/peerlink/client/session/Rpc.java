@@ -28,6 +28,8 @@ import io.peerlink.protocol.v1.GetFeedResponse;
 import io.peerlink.protocol.v1.GetGroupRequest;
 import io.peerlink.protocol.v1.GetHistoryRequest;
 import io.peerlink.protocol.v1.GetHistoryResponse;
+import io.peerlink.protocol.v1.GetImportMarksRequest;
+import io.peerlink.protocol.v1.GetImportMarksResponse;
 import io.peerlink.protocol.v1.GetPeerKeysRequest;
 import io.peerlink.protocol.v1.GetPeerKeysResponse;
 import io.peerlink.protocol.v1.GetPresenceRequest;
@@ -45,6 +47,8 @@ import io.peerlink.protocol.v1.ImportMessagesRequest;
 import io.peerlink.protocol.v1.ImportMessagesResponse;
 import io.peerlink.protocol.v1.LeaseJobsRequest;
 import io.peerlink.protocol.v1.LeaseJobsResponse;
+import io.peerlink.protocol.v1.ListBansRequest;
+import io.peerlink.protocol.v1.ListBansResponse;
 import io.peerlink.protocol.v1.ListBlockedRequest;
 import io.peerlink.protocol.v1.ListBlockedResponse;
 import io.peerlink.protocol.v1.ListChangesRequest;
@@ -87,6 +91,8 @@ import io.peerlink.protocol.v1.PurgeJobsRequest;
 import io.peerlink.protocol.v1.PurgeJobsResponse;
 import io.peerlink.protocol.v1.PutGroupRequest;
 import io.peerlink.protocol.v1.PutGroupResponse;
+import io.peerlink.protocol.v1.PutImportMarksRequest;
+import io.peerlink.protocol.v1.PutImportMarksResponse;
 import io.peerlink.protocol.v1.PutUserRequest;
 import io.peerlink.protocol.v1.QueriesGrpc;
 import io.peerlink.protocol.v1.QueueInfo;
@@ -240,6 +246,11 @@ public final class Rpc<Q, R> {
     public static final Rpc<GetFeedRequest, GetFeedResponse> GET_FEED = new Rpc<>(BackEndsGrpc.getGetFeedMethod());
     public static final Rpc<ImportMessagesRequest, ImportMessagesResponse> IMPORT_MESSAGES =
             new Rpc<>(BackEndsGrpc.getImportMessagesMethod());
+    public static final Rpc<ListBansRequest, ListBansResponse> LIST_BANS = new Rpc<>(BackEndsGrpc.getListBansMethod());
+    public static final Rpc<PutImportMarksRequest, PutImportMarksResponse> PUT_IMPORT_MARKS =
+            new Rpc<>(BackEndsGrpc.getPutImportMarksMethod());
+    public static final Rpc<GetImportMarksRequest, GetImportMarksResponse> GET_IMPORT_MARKS =
+            new Rpc<>(BackEndsGrpc.getGetImportMarksMethod());
     public static final Rpc<SetWebhookRequest, WebhookSecret> SET_WEBHOOK =
             new Rpc<>(WebhooksGrpc.getSetWebhookMethod());
     public static final Rpc<WebhookSelection, WebhookInfo> GET_WEBHOOK = new Rpc<>(WebhooksGrpc.getGetWebhookMethod());

@@ -57,6 +57,21 @@ public final class Feed {
         }
     }
 
+    /** Records a change of a group's bans. The issuer is empty for an ordinary group. */
+    void bansChanged(String issuer, String group) {
+        if (entry.reached(Formats.VERSION_0_7)) {
+            settingsChanged(issuer, group);
+        }
+    }
+
+    /** Records an erasure, because a reader may have copied the user's profile. The issuer is empty for other peers. */
+    public void userErased(String issuer, String user) {
+        if (entry.reached(Formats.VERSION_0_7) && !issuer.isEmpty()) {
+            transaction.put(Tables.FEED, key(issuer, entry.position().index(), user), Empty.getDefaultInstance());
+            changedIssuers.add(issuer);
+        }
+    }
+
     private void move(String issuer, OpenConversation group) {
         long index = entry.position().index();
         if (group.feedIndex() == index) {

@@ -16,6 +16,14 @@ public final class FormerMembers {
         return rows.get(Tables.FORMER_MEMBERS, KeyCodec.names(group, peer));
     }
 
+    /** Returns true if a membership of the peer has ended. One that ended before the group's first message has only its tenure, until that is trimmed. */
+    public static boolean hasLeft(Rows rows, String group, String peer) {
+        FormerMemberRecord former = find(rows, group, peer);
+        byte[] tenures = KeyCodec.prefix(group, peer);
+        return (former != null && !former.getNeverMember())
+                || rows.ceiling(Tables.TENURES, tenures, KeyCodec.endOf(tenures)) != null;
+    }
+
     public static Interval membership(FormerMemberRecord former) {
         return new Interval(former.getAfterSequence() + 1, former.getUntilSequence());
     }

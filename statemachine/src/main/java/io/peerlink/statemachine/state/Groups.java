@@ -356,12 +356,13 @@ public final class Groups {
     }
 
     /**
-     * Deletes the bans and past memberships of a deleted group, and then makes its name unused.
+     * Deletes the bans, past memberships and import marks of a deleted group, and then makes its name unused.
      *
      * @return false if more than {@code rowsMax} rows remained, so that the name is still taken
      */
     public boolean free(String group, int rowsMax) {
         int budget = deleteRows(Tables.TENURES, group, deleteRows(Tables.BANS, group, rowsMax));
+        budget = deleteRows(Tables.IMPORT_MARKS, group, budget);
         if (budget == 0) {
             return false;
         }
@@ -442,6 +443,7 @@ public final class Groups {
                 KeyCodec.names(group, peer),
                 BanRecord.newBuilder().setBy(by).setAtMs(clockMs).build());
         GroupRecord.Builder record = existing(group);
+        feed.bansChanged(record.getManagedBy(), group);
         store(group, record.setBanned(record.getBanned() + 1));
     }
 
@@ -450,6 +452,7 @@ public final class Groups {
         report(group, peer, true);
         transaction.delete(Tables.BANS, KeyCodec.names(group, peer));
         GroupRecord.Builder record = existing(group);
+        feed.bansChanged(record.getManagedBy(), group);
         store(group, record.setBanned(record.getBanned() - 1));
     }
 

@@ -16,6 +16,7 @@ import io.peerlink.state.v1.FloorRecord;
 import io.peerlink.state.v1.FormerMemberRecord;
 import io.peerlink.state.v1.GroupRecord;
 import io.peerlink.state.v1.IdempotencyRecord;
+import io.peerlink.state.v1.ImportMarkRecord;
 import io.peerlink.state.v1.InboxRun;
 import io.peerlink.state.v1.IncarnationRecord;
 import io.peerlink.state.v1.InvitationRecord;
@@ -139,6 +140,9 @@ public final class Tables {
     public static final Table<Empty> ENDED_LEASES = new Table<>(ColumnFamily.ENDED_LEASES, Empty.parser());
 
     public static final Table<Empty> FEED = new Table<>(ColumnFamily.FEED, Empty.parser());
+
+    public static final Table<ImportMarkRecord> IMPORT_MARKS =
+            new Table<>(ColumnFamily.IMPORT_MARKS, ImportMarkRecord.parser());
 
     private static final byte[] APPLIED_KEY = KeyCodec.name("applied");
 

@@ -139,8 +139,10 @@ public enum ColumnFamily {
     PUBLIC_GROUPS(64),
     // queue |0| worker |0| lease id -> empty: the leases that ended in the last minutes
     ENDED_LEASES(65),
-    // issuer |0| log index, group -> empty: each managed group under its latest change
-    FEED(66);
+    // issuer |0| log index, name -> empty: each managed group under its latest change, and each erased user
+    FEED(66),
+    // user or group |0| member or nothing |0| sequence or 0 -> ImportMarkRecord
+    IMPORT_MARKS(67);
 
     private static final int LAST_OF_BASELINE = 22;
 

@@ -64,7 +64,7 @@ final class DigestReader {
             case REVISIONS, CHANGES, CHANGED_MESSAGES, REACTIONS, REACTORS, MUTES -> true;
             case UNLISTED_PROFILES, SHORT_RETENTIONS, ORDER_KEYS, BLOCKED_JOBS, TURNS -> true;
             case EDIT_CHARGES, FINAL_STATES, MANAGED_GROUPS, MANAGED_MEMBERSHIPS, PUBLIC_GROUPS -> true;
-            case ENDED_LEASES, FEED -> true;
+            case ENDED_LEASES, FEED, IMPORT_MARKS -> true;
         };
     }
 }

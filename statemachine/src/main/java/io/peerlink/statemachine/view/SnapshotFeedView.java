@@ -5,11 +5,13 @@ import io.peerlink.state.v1.AppliedRecord;
 import io.peerlink.state.v1.ConversationRecord;
 import io.peerlink.state.v1.GroupRecord;
 import io.peerlink.state.v1.NameKind;
+import io.peerlink.state.v1.PeerRecord;
 import io.peerlink.statemachine.FeedView;
 import io.peerlink.statemachine.TimelineView;
 import io.peerlink.statemachine.state.Feed;
 import io.peerlink.statemachine.state.Floors;
 import io.peerlink.statemachine.state.Groups;
+import io.peerlink.statemachine.state.Peers;
 import io.peerlink.statemachine.state.Revisions;
 import io.peerlink.statemachine.state.Tables;
 import io.peerlink.statemachine.store.KeyCodec;
@@ -18,10 +20,12 @@ import io.peerlink.statemachine.store.RocksStore;
 import io.peerlink.statemachine.store.Row;
 import io.peerlink.statemachine.store.Rows;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 
 /** Reads the feeds. A page reads a fixed number of rows for each group that it lists. Each call uses its own snapshot. Thread-safe. */
 final class SnapshotFeedView implements FeedView {
@@ -75,7 +79,8 @@ final class SnapshotFeedView implements FeedView {
         boolean more = found.size() > groupsMax;
         Optional<String> listedUpTo =
                 more ? Optional.of(entries.get(groupsMax - 1).group()) : Optional.empty();
-        return new Page(entries, new Position(after.epoch(), after.index(), after.group(), listedUpTo), more);
+        return new Page(
+                entries, List.of(), new Position(after.epoch(), after.index(), after.group(), listedUpTo), more);
     }
 
     private static Page changes(Rows rows, String issuer, Position after, int groupsMax) {
@@ -85,13 +90,24 @@ final class SnapshotFeedView implements FeedView {
                 KeyCodec.endOf(KeyCodec.prefix(issuer)),
                 groupsMax + 1);
         Map<String, Entry> entries = new LinkedHashMap<>();
+        Set<String> erasedUsers = new LinkedHashSet<>();
         Position next = after;
         for (Row<Empty> row : found.subList(0, Math.min(groupsMax, found.size()))) {
             next = positionOf(after.epoch(), row.key());
-            // A name has a second row if it was freed, and another issuer used it in between.
-            entries.computeIfAbsent(next.group(), group -> entry(rows, after.epoch(), issuer, group));
+            Entry entry = entry(rows, after.epoch(), issuer, next.group());
+            if (entry.deleted() && isErasedUser(rows, issuer, entry.group())) {
+                erasedUsers.add(entry.group());
+            } else {
+                // A name has a second row if it was freed, and another issuer used it in between.
+                entries.put(entry.group(), entry);
+            }
         }
-        return new Page(List.copyOf(entries.values()), next, found.size() > groupsMax);
+        return new Page(List.copyOf(entries.values()), List.copyOf(erasedUsers), next, found.size() > groupsMax);
+    }
+
+    private static boolean isErasedUser(Rows rows, String issuer, String name) {
+        PeerRecord peer = Peers.findOrEmpty(rows, name);
+        return peer.getErased() && peer.getIssuer().equals(issuer);
     }
 
     @Override

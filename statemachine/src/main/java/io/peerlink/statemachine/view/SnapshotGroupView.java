@@ -2,6 +2,7 @@ package io.peerlink.statemachine.view;
 
 import io.peerlink.state.v1.AppliedRecord;
 import io.peerlink.state.v1.GroupRecord;
+import io.peerlink.state.v1.ImportMarkRecord;
 import io.peerlink.state.v1.MemberRecord;
 import io.peerlink.state.v1.NameKind;
 import io.peerlink.state.v1.NameRecord;
@@ -12,6 +13,7 @@ import io.peerlink.statemachine.state.DueTask;
 import io.peerlink.statemachine.state.FormerMembers;
 import io.peerlink.statemachine.state.GroupVisibility;
 import io.peerlink.statemachine.state.Groups;
+import io.peerlink.statemachine.state.ImportMarks;
 import io.peerlink.statemachine.state.Isolation;
 import io.peerlink.statemachine.state.Tables;
 import io.peerlink.statemachine.store.KeyCodec;
@@ -102,6 +104,31 @@ final class SnapshotGroupView implements GroupView {
     public List<String> formerGroupsOf(String peer, String afterGroup, int groupsMax) {
         try (ReadSnapshot rows = store.snapshot()) {
             return FormerMembers.groupsOf(rows, peer, afterGroup, groupsMax);
+        }
+    }
+
+    @Override
+    public List<String> bans(String group, String afterPeer, int peersMax) {
+        byte[] prefix = KeyCodec.prefix(group);
+        byte[] from = KeyCodec.after(KeyCodec.names(group, afterPeer));
+        try (ReadSnapshot rows = store.snapshot()) {
+            return rows.page(Tables.BANS, from, KeyCodec.endOf(prefix), peersMax).stream()
+                    .map(row -> KeyCodec.nameAt(row.key(), prefix.length))
+                    .toList();
+        }
+    }
+
+    @Override
+    public ImportMark importMark(String issuer, String name, String member, long message) {
+        try (ReadSnapshot rows = store.snapshot()) {
+            if (!ImportMarks.isValidKey(rows, issuer, name, member, message)) {
+                return new ImportMark(List.of(), List.of(), false);
+            }
+            ImportMarkRecord mark = ImportMarks.findOrEmpty(rows, name, member, message);
+            return new ImportMark(
+                    mark.getFilesList(),
+                    mark.getFieldsList(),
+                    !member.isEmpty() && FormerMembers.hasLeft(rows, name, member));
         }
     }
 

@@ -50,7 +50,8 @@ final class PersonalDataIT {
             RejectRequest.cursor RevokeTokenRequest.id ScheduleSelection.conversation Send.in_reply_to Send.to SetBlocked.peer
             SetMuteRequest.conversation SetReactionRequest.conversation SetWebhookRequest.issuer SettleJobsRequest.queue
             UpdateGroupRequest.group UpdateQueueRequest.queue Watch.presence_of WebhookSelection.issuer PutGroupRequest.issuer
-            PutGroupRequest.group ImportMessagesRequest.issuer ImportMessagesRequest.group ImportedMessage.in_reply_to""";
+            PutGroupRequest.group ImportMessagesRequest.issuer ImportMessagesRequest.group ImportedMessage.in_reply_to
+            PutImportMarksRequest.issuer ImportKey.name ImportKey.member""";
 
     /** The router accepts these only if they verify. */
     private static final String CREDENTIALS = """

@@ -21,7 +21,17 @@ final class KeptForGood {
     /** The rows that one item may leave in each table. */
     private static final Map<Item, Map<ColumnFamily, Integer>> ROWS = Map.of(
             PEER,
-            Map.of(ColumnFamily.NAMES, 1, ColumnFamily.PEERS, 1, ColumnFamily.CURSORS, 1, ColumnFamily.ERASURES, 1),
+            Map.of(
+                    ColumnFamily.NAMES,
+                    1,
+                    ColumnFamily.PEERS,
+                    1,
+                    ColumnFamily.CURSORS,
+                    1,
+                    ColumnFamily.ERASURES,
+                    1,
+                    ColumnFamily.FEED,
+                    1),
             GROUP,
             Map.of(
                     ColumnFamily.NAMES,

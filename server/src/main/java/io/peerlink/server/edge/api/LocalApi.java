@@ -382,6 +382,7 @@ public final class LocalApi implements ClientApi, BackupApi {
         query(
                 Operations.LIST_MANAGED_GROUPS,
                 (caller, view, request) -> groups.list(IssuerCaller.of(caller), view, request));
+        query(Operations.LIST_BANS, (caller, view, request) -> groups.bans(IssuerCaller.of(caller), view, request));
         audited(admin, Operations.PUT_ANY_GROUP, (name, request) -> groups.put(IssuerCaller.OPERATOR, request));
         inspect(
                 Operations.LIST_ANY_MANAGED_GROUPS,
@@ -399,6 +400,8 @@ public final class LocalApi implements ClientApi, BackupApi {
     private void bindFeedAndImports(FeedHandler feed, ImportHandler imports) {
         afterBarrier(Operations.GET_FEED, (login, request, call) -> feed.read(login, request, call.closed()));
         peer(Operations.IMPORT_MESSAGES, (caller, request, call) -> imports.importMessages(caller, request));
+        peer(Operations.PUT_IMPORT_MARKS, (caller, request, call) -> imports.putMarks(caller, request));
+        query(Operations.GET_IMPORT_MARKS, imports::getMarks);
     }
 
     private void bindWebhooks(AdminHandler admin, WebhookHandler webhooks) {

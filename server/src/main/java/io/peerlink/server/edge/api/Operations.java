@@ -10,6 +10,7 @@ import static io.peerlink.statemachine.Formats.TOKENS_AND_HEADERS;
 import static io.peerlink.statemachine.Formats.VERSION_0_4;
 import static io.peerlink.statemachine.Formats.VERSION_0_5;
 import static io.peerlink.statemachine.Formats.VERSION_0_6;
+import static io.peerlink.statemachine.Formats.VERSION_0_7;
 
 import com.google.protobuf.Message;
 import io.grpc.MethodDescriptor;
@@ -64,6 +65,8 @@ import io.peerlink.protocol.v1.GetFeedResponse;
 import io.peerlink.protocol.v1.GetGroupRequest;
 import io.peerlink.protocol.v1.GetHistoryRequest;
 import io.peerlink.protocol.v1.GetHistoryResponse;
+import io.peerlink.protocol.v1.GetImportMarksRequest;
+import io.peerlink.protocol.v1.GetImportMarksResponse;
 import io.peerlink.protocol.v1.GetLeaderRequest;
 import io.peerlink.protocol.v1.GetLeaderResponse;
 import io.peerlink.protocol.v1.GetPeerKeysRequest;
@@ -96,6 +99,8 @@ import io.peerlink.protocol.v1.IntroduceRequest;
 import io.peerlink.protocol.v1.IntroduceResponse;
 import io.peerlink.protocol.v1.LeaseJobsRequest;
 import io.peerlink.protocol.v1.LeaseJobsResponse;
+import io.peerlink.protocol.v1.ListBansRequest;
+import io.peerlink.protocol.v1.ListBansResponse;
 import io.peerlink.protocol.v1.ListBlockedRequest;
 import io.peerlink.protocol.v1.ListBlockedResponse;
 import io.peerlink.protocol.v1.ListChangesRequest;
@@ -149,6 +154,8 @@ import io.peerlink.protocol.v1.PurgeJobsRequest;
 import io.peerlink.protocol.v1.PurgeJobsResponse;
 import io.peerlink.protocol.v1.PutGroupRequest;
 import io.peerlink.protocol.v1.PutGroupResponse;
+import io.peerlink.protocol.v1.PutImportMarksRequest;
+import io.peerlink.protocol.v1.PutImportMarksResponse;
 import io.peerlink.protocol.v1.PutUserRequest;
 import io.peerlink.protocol.v1.QueriesGrpc;
 import io.peerlink.protocol.v1.QueueInfo;
@@ -447,6 +454,12 @@ public final class Operations {
             read(BackEndsGrpc.getGetFeedMethod(), Access.RECEIVE, VERSION_0_6);
     public static final Operation<ImportMessagesRequest, ImportMessagesResponse> IMPORT_MESSAGES =
             change(BackEndsGrpc.getImportMessagesMethod(), Access.MANAGE, VERSION_0_6);
+    public static final Operation<ListBansRequest, ListBansResponse> LIST_BANS =
+            read(BackEndsGrpc.getListBansMethod(), Access.RECEIVE_OR_MANAGE, VERSION_0_7);
+    public static final Operation<PutImportMarksRequest, PutImportMarksResponse> PUT_IMPORT_MARKS =
+            change(BackEndsGrpc.getPutImportMarksMethod(), Access.MANAGE, VERSION_0_7);
+    public static final Operation<GetImportMarksRequest, GetImportMarksResponse> GET_IMPORT_MARKS =
+            read(BackEndsGrpc.getGetImportMarksMethod(), Access.RECEIVE_OR_MANAGE, VERSION_0_7);
 
     public static final Operation<SetWebhookRequest, WebhookSecret> SET_WEBHOOK =
             change(WebhooksGrpc.getSetWebhookMethod(), Access.MANAGE, APPLICATIONS);

@@ -98,6 +98,7 @@ public final class FeedHandler {
                             "check each group that you know, and then read the feed without a cursor"));
             page.entries().forEach(entry -> response.addGroups(entry(entry)));
             return response.setCursor(cursor(issuer, page.next()))
+                    .addAllErasedUsers(page.erasedUsers())
                     .setMore(page.more())
                     .build();
         }

@@ -6,6 +6,8 @@ import io.peerlink.protocol.v1.AddMembersResponse;
 import io.peerlink.protocol.v1.ChangeGroup;
 import io.peerlink.protocol.v1.Done;
 import io.peerlink.protocol.v1.GroupInfo;
+import io.peerlink.protocol.v1.ListBansRequest;
+import io.peerlink.protocol.v1.ListBansResponse;
 import io.peerlink.protocol.v1.ListManagedGroupsRequest;
 import io.peerlink.protocol.v1.ListManagedGroupsResponse;
 import io.peerlink.protocol.v1.ListMembersRequest;
@@ -135,6 +137,21 @@ public final class ManagedGroupHandler {
             page.setCursor(PageCursors.encode(ByteString.copyFromUtf8(last.managedBy() + " " + last.name())));
         }
         return page.build();
+    }
+
+    public ListBansResponse bans(IssuerCaller caller, StateView view, ListBansRequest request) {
+        Issuer issuer = caller.ownIssuer(config, view, request.getIssuer());
+        GroupView.Group group = find(view, caller.name(), Names.require(request.getGroup()));
+        if (!group.managedBy().equals(issuer.name())) {
+            throw new RouterException(ErrorMapper.error(Rejection.NOT_MANAGED));
+        }
+        String after = request.getAfterPeer().isEmpty() ? "" : Names.require(request.getAfterPeer());
+        int size = Pages.size(request.getPageSize());
+        List<String> peers = view.groups().bans(group.name(), after, size + 1);
+        return ListBansResponse.newBuilder()
+                .addAllPeers(peers.subList(0, Math.min(size, peers.size())))
+                .setMore(peers.size() > size)
+                .build();
     }
 
     public static ListMembersResponse membersForOperator(StateView view, ListMembersRequest request) {

@@ -4,9 +4,12 @@ import io.peerlink.log.v1.BackEndCommand;
 import io.peerlink.log.v1.Command;
 import io.peerlink.protocol.v1.Error;
 import io.peerlink.protocol.v1.ErrorCode;
+import io.peerlink.protocol.v1.ImportKey;
+import io.peerlink.protocol.v1.ImportMark;
 import io.peerlink.protocol.v1.ImportMessagesRequest;
 import io.peerlink.protocol.v1.ImportMessagesResponse;
 import io.peerlink.protocol.v1.ImportedMessage;
+import io.peerlink.protocol.v1.PutImportMarksRequest;
 import io.peerlink.protocol.v1.Send;
 import io.peerlink.server.config.Issuer;
 import io.peerlink.server.config.ServerConfig;
@@ -23,6 +26,7 @@ import java.util.function.LongSupplier;
 public final class ImportMapper {
     public static final int BYTES_MAX = 1 << 20;
     private static final int MESSAGES_MAX = 1_000;
+    private static final int MARK_FIELDS_MAX = 16;
     /** Allows for a wrong time zone, but not for a wrong unit. */
     private static final long AHEAD_MS_MAX = Duration.ofDays(1).toMillis();
 
@@ -65,6 +69,29 @@ public final class ImportMapper {
         return ApplicationMapper.command(
                 Optional.of(caller),
                 BackEndCommand.newBuilder().setIssuer(issuer.name()).setImportMessages(command));
+    }
+
+    /** @param member returns the peer name of a key's member, or an empty text */
+    public Command marks(
+            Principal caller, Issuer issuer, PutImportMarksRequest request, Function<ImportKey, String> member) {
+        require(!storageLow.getAsBoolean(), Rejection.STORAGE_LOW);
+        ApplicationMapper.requireFewNames(request.getMarksCount());
+        BackEndCommand.PutImportMarks.Builder command =
+                BackEndCommand.PutImportMarks.newBuilder().setFile(request.getFile());
+        for (ImportMark mark : request.getMarksList()) {
+            if (mark.getFieldsCount() > MARK_FIELDS_MAX) {
+                throw new RouterException(
+                        ErrorCode.BAD_REQUEST, "too many fields in one mark (limit 16)", "combine some of the hashes");
+            }
+            command.addMarksBuilder()
+                    .setName(Names.require(mark.getKey().getName()))
+                    .setMember(member.apply(mark.getKey()))
+                    .setMessage(mark.getKey().getMessage())
+                    .addAllFields(mark.getFieldsList());
+        }
+        return ApplicationMapper.command(
+                Optional.of(caller),
+                BackEndCommand.newBuilder().setIssuer(issuer.name()).setPutImportMarks(command));
     }
 
     /** Adds the zero-based position of a message to an error. */

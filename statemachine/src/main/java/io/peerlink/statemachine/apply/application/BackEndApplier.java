@@ -15,6 +15,7 @@ import io.peerlink.statemachine.apply.shared.Callers;
 import io.peerlink.statemachine.state.EntryState;
 import io.peerlink.statemachine.state.GroupVisibility;
 import io.peerlink.statemachine.state.Groups;
+import io.peerlink.statemachine.state.ImportMarks;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -23,6 +24,8 @@ import org.jspecify.annotations.Nullable;
 public final class BackEndApplier {
     /** The share of the entry's scan budget that adding one member takes. */
     private static final int COST_PER_MEMBER = 25;
+
+    private static final int COST_PER_MARK = 5;
 
     private final EntryState state;
 
@@ -65,8 +68,18 @@ public final class BackEndApplier {
             case ADD_MEMBERS -> addMembers(backEnd, issuer, command.getAddMembers());
             case PUT_GROUP -> putGroup(backEnd, issuer, command.getPutGroup());
             case IMPORT_MESSAGES -> new ImportApplier(state).apply(backEnd, issuer, command.getImportMessages());
+            case PUT_IMPORT_MARKS -> putImportMarks(issuer, command.getPutImportMarks());
             case KIND_NOT_SET -> new Outcome.Refused(Rejection.BAD_REQUEST);
         };
+    }
+
+    private Outcome putImportMarks(String issuer, BackEndCommand.PutImportMarks command) {
+        if (state.scanBudgetLeft() == 0) {
+            return new Outcome.Refused(Rejection.RATE_LIMITED);
+        }
+        state.chargeScan((long) COST_PER_MARK * command.getMarksCount());
+        command.getMarksList().forEach(mark -> ImportMarks.put(state.transaction(), issuer, command.getFile(), mark));
+        return new Outcome.Done();
     }
 
     /** A repeat leaves the settings, so that it cannot undo a later change. */

@@ -15,6 +15,8 @@ import io.peerlink.statemachine.state.Directory;
 import io.peerlink.statemachine.state.DueTask;
 import io.peerlink.statemachine.state.EntryState;
 import io.peerlink.statemachine.state.FailureReasons;
+import io.peerlink.statemachine.state.ImportMarks;
+import io.peerlink.statemachine.state.Peers;
 import io.peerlink.statemachine.state.Tables;
 import io.peerlink.statemachine.store.KeyCodec;
 import java.util.Objects;
@@ -58,6 +60,8 @@ public final class ErasureApplier {
             state.inboxes().of(peer).close();
             state.report(Effect.AccessEnded.ofPeer(peer, callerIncarnation, Rejection.ERASED));
             Directory.replace(state, peer, ProfileRecord.getDefaultInstance(), false);
+            ImportMarks.forgetUser(state.transaction(), peer);
+            state.feed().userErased(Peers.findOrEmpty(state.transaction(), peer).getIssuer(), peer);
             store(
                     peer,
                     ErasureRecord.newBuilder()
