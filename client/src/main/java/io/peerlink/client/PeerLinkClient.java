@@ -226,7 +226,10 @@ public interface PeerLinkClient extends AutoCloseable {
     /** Creates a group that only invited peers can join. Otherwise like {@link #createGroup}. */
     CompletableFuture<GroupChange> createPrivateGroup(String group);
 
-    /** Joins a group. Fails with UNKNOWN_NAME, NOT_A_GROUP, ALREADY_A_MEMBER, NOT_INVITED or BANNED. */
+    /**
+     * Joins a group. Needs {@link TokenScope#MANAGE}, or {@link TokenScope#SELF} to accept an invitation. Fails with UNKNOWN_NAME, NOT_A_GROUP,
+     * ALREADY_A_MEMBER, NOT_INVITED or BANNED.
+     */
     CompletableFuture<GroupChange> joinGroup(String group);
 
     /**
