@@ -2,137 +2,217 @@ package io.peerlink.cli.transfer;
 
 import io.peerlink.cli.error.CliException;
 import io.peerlink.cli.error.ExitCode;
-import io.peerlink.client.BackEnd;
 import io.peerlink.client.ErrorCode;
+import io.peerlink.client.GroupInfo;
+import io.peerlink.client.GroupRole;
 import io.peerlink.client.GroupSettings;
+import io.peerlink.client.ImportMarks;
 import io.peerlink.client.ImportedMessage;
-import io.peerlink.client.PeerLinkClient;
+import io.peerlink.client.MessageId;
+import io.peerlink.client.PeerLinkException;
 import io.peerlink.client.PutGroupResult;
-import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
+import java.util.Optional;
 
-/** Creates one group, and stores its messages batch by batch. It skips what an earlier run has stored. One thread at a time. */
+/**
+ * Takes the messages of one group batch by batch. It compares those that the routers already have, and then either stops or stores the rest. One
+ * thread at a time.
+ */
 final class GroupImport {
-    private final PeerLinkClient client;
-    private final BackEnd backEnd;
+    enum Mode {
+        /** Reports the conflicts, and changes nothing. */
+        CHECK,
+        /** Checks again, because the group may have changed since, and applies the lines. */
+        APPLY
+    }
+
+    private final Destination to;
     private final ImportTasks tasks;
-    private final Line.Group settings;
+    private final UserImport users;
+    private final MemberImport members;
+    private final Room room;
+    private final Mode mode;
     private final String name;
-    private final long total;
-    /** The number of the file's messages in the earlier batches. */
-    private long passed;
-    /** The group's last number on the routers; negative until the group exists. */
-    private long stored = -1;
+    private final Conflicts conflicts;
+    private final Overlap overlap;
 
-    /** False while {@code stored} is from the routers, and has not been compared with the file. */
-    private boolean compared = true;
+    private boolean opened;
+    /** Empty if there is nothing to do for the group, or after an exception. */
+    private Optional<Opened> group = Optional.empty();
+    /** The group's last number on the routers. */
+    private long stored;
 
-    private boolean failed;
+    private boolean settingsApplied;
 
-    /** A message to import, and what identifies it among the stored ones. */
-    record Message(long line, ImportedMessage content, long sentAtMs, int bodyHash) {
-        static Message of(Numbered<Line.Message> line, ImportedMessage content) {
-            return new Message(
-                    line.line(),
-                    content,
-                    line.value().sentAt().toEpochMilli(),
-                    line.value()
-                            .content()
-                            .map(given -> Arrays.hashCode(given.body().toByteArray()))
-                            .orElse(0));
+    private record Opened(GroupState state, GroupPlan plan) {}
+
+    GroupImport(Destination to, UserImport users, MemberImport members, Room room, Mode mode) {
+        this.to = to;
+        this.tasks = to.tasks();
+        this.users = users;
+        this.members = members;
+        this.room = room;
+        this.mode = mode;
+        this.name = room.name();
+        this.conflicts = new Conflicts(tasks);
+        this.overlap = new Overlap(to, users, name, conflicts);
+    }
+
+    /** Takes the next batch, and returns how many of its messages it stored. A group without messages has one empty batch. */
+    long take(List<FileMessage> batch) {
+        if (!opened) {
+            opened = true;
+            group = open().map(state -> new Opened(state, new GroupPlan(to, users, room, state, conflicts)));
+            stored = group.map(found -> found.state().last()).orElse(0L);
         }
+        Optional<Opened> current = group;
+        group = Optional.empty();
+        long added = current.map(found -> take(batch, found)).orElse(0L);
+        group = current;
+        return added;
     }
 
-    GroupImport(PeerLinkClient client, BackEnd backEnd, ImportTasks tasks, Line.Group settings, long total) {
-        this.client = client;
-        this.backEnd = backEnd;
-        this.tasks = tasks;
-        this.settings = settings;
-        this.name = settings.group().toLowerCase(Locale.ROOT);
-        this.total = total;
+    private long take(List<FileMessage> batch, Opened found) {
+        // The file's earlier run has stored and compared its messages, which may be trimmed by now.
+        long added = found.state().mark().sameFile() ? 0 : takeMessages(batch, found);
+        boolean isLast = batch.isEmpty() || batch.get(batch.size() - 1).number() == room.messages();
+        if (isLast && applies()) {
+            applySettings(found);
+            members.plan(room, found.plan().finish(), roleOfJoiner(found.state()));
+        }
+        return added;
     }
 
-    /** Stores the next batch, and returns how many of its messages were new. After a failure, it ignores the later batches. */
-    long store(List<Message> batch) {
-        if (failed) {
+    private boolean applies() {
+        return mode == Mode.APPLY && !conflicts.found();
+    }
+
+    private long takeMessages(List<FileMessage> batch, Opened found) {
+        List<FileMessage> rest = compareStored(batch);
+        int missing = rest.size();
+        if (missing > 0 && found.state().info().members() > 0 && !conflicts.found()) {
+            conflicts.add(
+                    rest.get(0).line(),
+                    "the group " + name + " has members, so it takes no more imported messages",
+                    "give the group another name, or remove the messages that it lacks");
+        }
+        while (!rest.isEmpty() && applies()) {
+            applySettings(found);
+            rest = append(rest);
+        }
+        if (!applies()) {
             return 0;
         }
-        failed = true;
-        if (stored < 0) {
-            create();
-        }
-        long before = stored;
-        long end = passed + batch.size();
-        compare(batch);
-        while (stored < end) {
-            long after = stored;
-            List<ImportedMessage> rest =
-                    batch.stream().skip(after - passed).map(Message::content).toList();
-            // The repeat of a call whose response was lost also gets this error.
-            tasks.callUnless(ErrorCode.IMPORT_MISMATCH, () -> backEnd.importMessages(name, after, rest))
-                    .ifPresentOrElse(last -> stored = last, this::readPosition);
-            compare(batch);
-        }
-        passed = end;
-        failed = false;
-        return Math.max(0, end - before);
+        batch.stream()
+                .filter(FileMessage::isRetracted)
+                .forEach(message ->
+                        to.marks().add(new ImportMarks.Mark(Overlap.retractionKey(name, message), List.of())));
+        return missing;
     }
 
-    private void create() {
+    /** Returns the messages that the group lacks. */
+    private List<FileMessage> compareStored(List<FileMessage> messages) {
+        int common = (int) messages.stream()
+                .takeWhile(message -> message.number() <= stored)
+                .count();
+        Overlap.Differences differences = overlap.compare(messages.subList(0, common));
+        if (applies()) {
+            for (FileMessage message : differences.toRetract()) {
+                tasks.call(() -> to.client().retract(new MessageId(name, message.number())));
+            }
+            for (FileMessage message : differences.retractedSince()) {
+                to.warnings()
+                        .add(message.line(), name + "/" + message.number() + " was retracted, and stays retracted");
+            }
+        }
+        return messages.subList(common, messages.size());
+    }
+
+    /** Returns the messages that the group still lacks. */
+    private List<FileMessage> append(List<FileMessage> messages) {
+        long after = messages.get(0).number() - 1;
+        List<ImportedMessage> imported =
+                messages.stream().map(message -> message.imported(users)).toList();
+        Optional<Long> last =
+                tasks.callUnless(ErrorCode.IMPORT_MISMATCH, () -> to.backEnd().importMessages(name, after, imported));
+        if (last.isPresent()) {
+            stored = last.get();
+            return List.of();
+        }
+        // The repeat of a call whose response was lost also gets that error.
+        stored = tasks.call(() -> to.backEnd().feed().entry(name)).last();
+        if (stored < after) {
+            conflicts.add(
+                    messages.get(0).line(), "the group " + name + " has lost messages that this run imported", "");
+        }
+        return compareStored(messages);
+    }
+
+    private void applySettings(Opened found) {
+        if (!settingsApplied) {
+            found.plan().applySettings();
+            settingsApplied = true;
+        }
+    }
+
+    /** Returns empty for an existing group, in which a former reader would return as a reader. */
+    private static Optional<GroupRole> roleOfJoiner(GroupState state) {
+        return Optional.of(state.info().announcements() ? GroupRole.READER : GroupRole.MEMBER)
+                .filter(any -> state.access() == GroupState.Access.NEW);
+    }
+
+    private Optional<GroupState> open() {
+        if (mode == Mode.APPLY) {
+            return create().map(result -> result.created()
+                    ? GroupState.created(result.group(), room)
+                    : GroupState.read(to, result.group(), room));
+        }
+        Optional<GroupInfo> existing = find();
+        if (existing.isPresent() && room.settings().value().deleted()) {
+            conflicts.add(
+                    room.settings().line(),
+                    "the group " + name + " exists, and an import deletes no group",
+                    "delete the group through the API, or remove its lines");
+            return Optional.empty();
+        }
+        return existing.map(info -> GroupState.read(to, info, room));
+    }
+
+    private Optional<GroupInfo> find() {
+        try {
+            return tasks.callUnless(
+                            ErrorCode.UNKNOWN_NAME,
+                            () -> to.client().groupSettings().get(name))
+                    .filter(info -> info.managedBy().equals(Optional.of(to.issuer())));
+        } catch (PeerLinkException e) {
+            if (e.code() != ErrorCode.NOT_A_MEMBER) {
+                throw e;
+            }
+            return Optional.empty();
+        }
+    }
+
+    private Optional<PutGroupResult> create() {
+        Line.Group line = room.settings().value();
         GroupSettings wanted = GroupSettings.none()
-                .withTitle(settings.title())
-                .withSharedHistory(settings.sharedHistory() || total > 0)
-                .withAnnouncements(settings.announcements());
-        GroupSettings complete = settings.retention().map(wanted::withRetention).orElse(wanted);
-        PutGroupResult result = tasks.callUnless(
-                        ErrorCode.NAME_TAKEN, () -> backEnd.putGroup(name, List.of(), complete))
-                .orElseThrow(() -> new CliException(
-                        ExitCode.CONFLICT,
-                        "NAME_TAKEN",
-                        "the name " + name
-                                + " belongs to a peer, to a deleted group or to a group that the issuer does not manage",
-                        "users and groups share one set of names, so give the groups of the file a prefix"));
-        stored = 0;
-        if (!result.created() && total > 0) {
-            readPosition();
+                .withTitle(line.title().orElse(""))
+                .withSharedHistory(line.sharedHistory().orElse(true) || room.messages() > 0)
+                .withAnnouncements(line.announcements().orElse(false));
+        GroupSettings complete = line.retention().map(wanted::withRetention).orElse(wanted);
+        Optional<PutGroupResult> result =
+                tasks.callUnless(ErrorCode.NAME_TAKEN, () -> to.backEnd().putGroup(name, List.of(), complete));
+        if (result.isPresent()) {
+            return result;
         }
-    }
-
-    private void readPosition() {
-        stored = tasks.call(() -> backEnd.feed().entry(name)).last();
-        compared = stored == 0;
-        if (stored < passed) {
-            throw conflict("the group " + name + " has lost messages that this run imported");
+        if (to.marks().get(Marks.of(name)).sameFile() && users.peerName(name).isEmpty()) {
+            to.warnings().add(room.settings().line(), "the group " + name + " was deleted, and stays deleted");
+            return result;
         }
-    }
-
-    /** Checks that the stored messages are the file's, by the last one that both have. A group of the same name could hold others. */
-    private void compare(List<Message> batch) {
-        long number = Math.min(stored, total);
-        if (compared || number <= passed || number > passed + batch.size()) {
-            return;
-        }
-        Message expected = batch.get((int) (number - passed - 1));
-        // A trimmed message cannot be compared.
-        tasks.callUnless(
-                        ErrorCode.UNKNOWN_MESSAGE,
-                        () -> client.chat().timeline(name).message(number))
-                .filter(found -> !found.isImported()
-                        || found.sentAt().toEpochMilli() != expected.sentAtMs()
-                        || !(found.isRetracted() || Arrays.hashCode(found.body()) == expected.bodyHash()))
-                .ifPresent(other -> {
-                    throw conflict("the group " + name + " already has other messages: its number " + number
-                            + " is not the message in line " + expected.line());
-                });
-        compared = true;
-    }
-
-    private static CliException conflict(String message) {
-        return new CliException(
+        throw new CliException(
                 ExitCode.CONFLICT,
-                "IMPORT_MISMATCH",
-                message,
-                "use the file of the earlier run, or give the group another name");
+                "NAME_TAKEN",
+                "the name " + name
+                        + " belongs to a peer, to a deleted group or to a group that the issuer does not manage",
+                "users and groups share one set of names, so give the groups of the file a prefix");
     }
 }

@@ -9,6 +9,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 
@@ -32,6 +33,7 @@ public final class ImportFile implements AutoCloseable {
 
     private Numbered<Integer> largestBody = new Numbered<>(0, 0);
     private Numbered<Duration> longestRetention = new Numbered<>(0, Duration.ZERO);
+    private long hash;
     private long userCount;
     private long undeclaredUsers;
     private long groupCount;
@@ -59,13 +61,20 @@ public final class ImportFile implements AutoCloseable {
     }
 
     private void readLines(InputStream input) {
+        Hash64 content = new Hash64();
+        Backslashes backslashes = new Backslashes();
         TextLines lines = null;
         try {
             lines = new TextLines(input);
+            if (lines.isArray()) {
+                progress.note("note: the file is a JSON array, so line N means its element N");
+            }
             for (String text = lines.next(); text != null && !problems.isFull(); text = lines.next()) {
                 try {
                     lines.requireDecoded(text);
                     if (!text.isBlank()) {
+                        content.add(text);
+                        backslashes.add(lines.number(), text);
                         add(lines.number(), LineParser.parse(text), text);
                     }
                 } catch (InvalidLine e) {
@@ -78,6 +87,13 @@ public final class ImportFile implements AutoCloseable {
                     lines == null ? 1 : lines.number(),
                     e instanceof EOFException ? "the compressed file is cut short" : String.valueOf(e.getMessage()));
         }
+        hash = content.finish();
+        backslashes
+                .firstDoubled()
+                .ifPresent(line -> warnings.put(
+                        "all backslashes are doubled, so the texts keep sequences such as \\n in place of line breaks; "
+                                + Backslashes.REMEDY,
+                        line));
     }
 
     private void add(long number, Line line, String text) {
@@ -118,14 +134,16 @@ public final class ImportFile implements AutoCloseable {
             return;
         }
         groupCount++;
-        memberCount += room.members().size();
+        memberCount += room.members().stream()
+                .filter(member -> !member.value().banned())
+                .count();
         messageCount += room.messages();
         group.retention().ifPresent(own -> {
             groupsWithOwnRetention++;
             longestRetention =
                     own.compareTo(longestRetention.value()) > 0 ? new Numbered<>(line, own) : longestRetention;
         });
-        if (!group.sharedHistory() && room.messages() > 0) {
+        if (!group.sharedHistory().orElse(true) && room.messages() > 0) {
             warnings.putIfAbsent(
                     "groups with messages get a shared history, so that every present and future member can read them",
                     line);
@@ -165,8 +183,11 @@ public final class ImportFile implements AutoCloseable {
             Line.User user = declared ? (Line.User) LineParser.parse(first.value()) : Line.User.undeclared(name);
             while (items.isAt(name)) {
                 Spool.Item other = items.next();
-                if (other.key().kind() == DECLARED
-                        && !LineParser.parse(other.value()).equals(user)) {
+                Optional<Line.User> merged = other.key().kind() == DECLARED
+                        ? user.merge((Line.User) LineParser.parse(other.value()))
+                        : Optional.of(user);
+                user = merged.orElse(user);
+                if (merged.isEmpty()) {
                     problems.invalid(
                             other.key().line(),
                             "line " + first.key().line() + " describes the user " + InvalidLine.quote(name)
@@ -180,15 +201,18 @@ public final class ImportFile implements AutoCloseable {
         }
     }
 
-    /** Visits each group that is not deleted, by name. */
+    /** Visits each group by name, including the deleted ones. */
     void forEachRoom(Consumer<Room> action) {
         for (Spool.Cursor items = rooms.read(); items.peek().isPresent(); ) {
             Room room = new Room(items, problems);
-            if (!room.settings().value().deleted()) {
-                action.accept(room);
-            }
+            action.accept(room);
             room.skipMessages();
         }
+    }
+
+    /** Identifies the file by its lines, whatever its encoding, compression and line endings. */
+    long hash() {
+        return hash;
     }
 
     /** Returns true if a line says that this name stands for the back end. */

@@ -38,6 +38,7 @@ final class ImportTasks implements AutoCloseable {
     private final Semaphore open = new Semaphore(OPEN_MAX);
     private final Problems problems;
     private volatile boolean aborted;
+    private volatile boolean changing;
 
     ImportTasks(Problems problems) {
         this.problems = problems;
@@ -80,15 +81,20 @@ final class ImportTasks implements AutoCloseable {
         return first;
     }
 
+    /** Records that the following steps change the routers' state. */
+    void startChanges() {
+        changing = true;
+    }
+
     void refuse(long line, Failure failure) {
-        String resume = "repeat the command to resume the import";
+        String next = changing ? "repeat the command to resume the import" : "nothing was changed";
         problems.add(
                 line,
                 new Failure(
                         failure.exitCode(),
                         failure.code(),
                         failure.message(),
-                        failure.hint().isEmpty() ? resume : failure.hint().replaceFirst("\\.$", "") + "; " + resume));
+                        failure.hint().isEmpty() ? next : failure.hint().replaceFirst("\\.$", "") + "; " + next));
     }
 
     /** Waits for all steps, and throws {@link CliException} if one has failed. */
@@ -117,7 +123,7 @@ final class ImportTasks implements AutoCloseable {
         }
     }
 
-    /** Like {@link #call}, but returns empty for a refusal with this code. */
+    /** Like {@link #call}, but returns empty for a refusal with this code. The call's result must not be null. */
     <T> Optional<T> callUnless(ErrorCode code, Supplier<CompletableFuture<T>> request) {
         try {
             return Optional.of(call(request));

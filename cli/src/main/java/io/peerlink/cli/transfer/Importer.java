@@ -1,152 +1,140 @@
 package io.peerlink.cli.transfer;
 
 import io.peerlink.cli.error.CliException;
-import io.peerlink.cli.error.ExitCode;
+import io.peerlink.cli.transfer.GroupImport.Mode;
 import io.peerlink.client.BackEnd;
-import io.peerlink.client.ErrorCode;
-import io.peerlink.client.ImportedMessage;
-import io.peerlink.client.IssuerUser;
 import io.peerlink.client.PeerLinkClient;
-import io.peerlink.client.Profile;
+import io.peerlink.client.PeerLinkException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Imports a validated file in three phases: the users, the groups with their messages, and the members. A group's first member ends its import, so
- * a phase starts only if the previous one had no error. Every step is safe to repeat, and the routers hold all the progress.
+ * Imports a validated file in four phases: the comparison with existing groups, the users, the groups with their messages, and the members. A
+ * group's first member ends its import, so a phase starts only if the previous one had no error. Every step is safe to repeat, and the routers hold
+ * all the progress.
  */
-public final class Importer {
+public final class Importer implements AutoCloseable {
     private static final CompletableFuture<Void> NOW = CompletableFuture.completedFuture(null);
     private static final int BATCH_MESSAGES_MAX = 1_000;
     /** A quarter of the routers' limit, because other users' sends wait while a log entry is written. */
     private static final int BATCH_BYTES_MAX = 256 * 1_024;
 
-    private final PeerLinkClient client;
-    private final BackEnd backEnd;
     private final ImportFile file;
     private final Progress progress;
     private final ImportTasks tasks;
-    /** The users of the file that were erased on the routers, for example after an earlier run. */
-    private final Set<String> erased = ConcurrentHashMap.newKeySet();
+    private final Destination to;
+    private final UserImport users;
+    private final MemberImport members;
 
-    private final AtomicLong usersDone = new AtomicLong();
-    private final AtomicLong messagesDone = new AtomicLong();
     private final AtomicLong newMessages = new AtomicLong();
 
-    private Importer(PeerLinkClient client, BackEnd backEnd, ImportFile file, Progress progress, ImportTasks tasks) {
-        this.client = client;
-        this.backEnd = backEnd;
+    private Importer(PeerLinkClient client, String issuer, ImportFile file, Progress progress) {
+        BackEnd backEnd = client.backEnd(issuer);
         this.file = file;
         this.progress = progress;
-        this.tasks = tasks;
+        this.tasks = new ImportTasks(new Problems(progress::note));
+        Marks marks = new Marks(backEnd.importMarks(file.hash()), tasks);
+        this.to = new Destination(client, issuer, backEnd, tasks, marks, new Warnings(progress));
+        this.users = new UserImport(to, file);
+        this.members = new MemberImport(to, users, progress);
+    }
+
+    /** Compares the file with the existing groups, and changes nothing. Throws {@link CliException} with the line of the first conflict. */
+    public static void check(PeerLinkClient client, String issuer, ImportFile file, Progress progress) {
+        try (Importer importer = new Importer(client, issuer, file, progress)) {
+            importer.check();
+        }
     }
 
     /** Returns the number of messages that this run has stored. Throws {@link CliException} with the line of the first error. */
     public static long run(PeerLinkClient client, String issuer, ImportFile file, Progress progress) {
-        BackEnd backEnd = client.backEnd(issuer);
-        try (ImportTasks tasks = new ImportTasks(new Problems(progress::note));
-                MemberImport members = new MemberImport(backEnd, tasks, progress)) {
-            Importer importer = new Importer(client, backEnd, file, progress, tasks);
-            file.forEachUser(user -> tasks.submit(user.line(), NOW, () -> importer.putUser(user.value())));
-            tasks.finishPhase();
-            if (!importer.erased.isEmpty()) {
-                progress.note("warning: " + importer.erased.size()
-                        + " users of the file are erased, so their messages are imported as retracted");
-            }
-            file.forEachRoom(room -> {
-                importer.submitMessages(room);
-                members.plan(room, user -> !importer.erased.contains(user) && !importer.isBackEnd(user));
-            });
-            tasks.finishPhase();
-            members.addAll();
-            tasks.finishPhase();
+        try (Importer importer = new Importer(client, issuer, file, progress)) {
+            importer.check();
+            importer.apply();
             return importer.newMessages.get();
         }
     }
 
-    private boolean isBackEnd(String user) {
-        return user.equals(client.name()) || file.isBackEnd(user);
+    private void check() {
+        if (!to.marks().isSupported()) {
+            progress.note("warning: routers before version 0.7.0 do not record imports, so a repeat can undo later"
+                    + " changes of users and members");
+        }
+        if (!tasks.call(() -> to.backEnd().groups("", 1)).items().isEmpty()) {
+            phase(() -> submitRooms(Mode.CHECK, "messages checked"));
+        }
     }
 
-    private void putUser(Line.User user) {
-        progress.report("users", usersDone.incrementAndGet(), file.counts().users());
-        String subject = user.user();
-        if (isBackEnd(subject)
-                || tasks.callUnless(ErrorCode.NAME_TAKEN, () -> create(user)).isPresent()) {
-            return;
+    private void apply() {
+        tasks.startChanges();
+        phase(this::submitUsers);
+        if (users.erasedCount() > 0) {
+            progress.note("warning: " + users.erasedCount()
+                    + " users of the file are erased, so their messages are imported as retracted");
         }
-        if (tasks.callUnless(ErrorCode.UNKNOWN_NAME, () -> backEnd.getUser(subject))
-                .filter(IssuerUser::erased)
-                .isEmpty()) {
-            throw new CliException(
-                    ExitCode.CONFLICT,
-                    "NAME_TAKEN",
-                    "the name of the user " + InvalidLine.quote(subject) + " belongs to another peer, group or issuer",
-                    "ask an operator to run peerlink admin assign, or to set derive-names = always");
-        }
-        erased.add(subject);
+        phase(() -> submitRooms(Mode.APPLY, "messages"));
+        phase(members::submitAll);
     }
 
-    private CompletableFuture<String> create(Line.User user) {
-        String subject = user.user();
-        CompletableFuture<String> name =
-                user.byName() ? backEnd.putUserByName(subject) : CompletableFuture.completedFuture(subject);
-        if (user.profile().isPresent()) {
-            Profile profile = user.profile().get();
-            name = name.thenCompose(any -> backEnd.putUser(
-                    subject, profile.displayName(), profile.description(), profile.tags(), profile.listed()));
-        } else if (!user.byName()) {
-            name = backEnd.putUser(subject);
-        }
-        return user.suspended() ? name.thenCompose(any -> backEnd.suspendUser(subject)) : name;
-    }
-
-    private void submitMessages(Room room) {
-        GroupImport group =
-                new GroupImport(client, backEnd, tasks, room.settings().value(), room.messages());
-        CompletableFuture<Void> previous = NOW;
-        List<GroupImport.Message> batch = new ArrayList<>();
-        int bytes = 0;
-        for (var next = room.nextMessage(); next.isPresent(); next = room.nextMessage()) {
-            ImportedMessage message = imported(room, next.get().value());
-            if (batch.size() == BATCH_MESSAGES_MAX || (!batch.isEmpty() && bytes + message.size() > BATCH_BYTES_MAX)) {
-                previous = submit(room, group, previous, batch);
-                batch = new ArrayList<>();
-                bytes = 0;
+    private void phase(Runnable submission) {
+        try {
+            submission.run();
+            tasks.finishPhase();
+        } catch (CliException failure) {
+            try {
+                to.marks().flush();
+            } catch (PeerLinkException e) {
+                failure.addSuppressed(e);
             }
-            batch.add(GroupImport.Message.of(next.get(), message));
-            bytes += message.size();
+            throw failure;
         }
-        submit(room, group, previous, batch);
+        to.marks().flush();
     }
 
-    private CompletableFuture<Void> submit(
-            Room room, GroupImport group, CompletableFuture<Void> previous, List<GroupImport.Message> batch) {
-        return tasks.submit(room.settings().line(), previous, () -> {
-            newMessages.addAndGet(group.store(batch));
-            progress.report(
-                    "messages",
-                    messagesDone.addAndGet(batch.size()),
-                    file.counts().messages());
+    private void submitUsers() {
+        AtomicLong done = new AtomicLong();
+        file.forEachUser(user -> tasks.submit(user.line(), NOW, () -> {
+            users.put(user);
+            progress.report("users", done.incrementAndGet(), file.counts().users());
+        }));
+    }
+
+    private void submitRooms(Mode mode, String label) {
+        AtomicLong done = new AtomicLong();
+        file.forEachRoom(room -> {
+            if (mode == Mode.CHECK || !room.settings().value().deleted()) {
+                submitRoom(room, new GroupImport(to, users, members, room, mode), label, done);
+            }
         });
     }
 
-    private ImportedMessage imported(Room room, Line.Message line) {
-        String sender = file.isBackEnd(line.sender()) ? client.name() : line.sender();
-        if (line.content().isEmpty() || erased.contains(sender)) {
-            return ImportedMessage.retracted(sender, line.sentAt());
+    private void submitRoom(Room room, GroupImport group, String label, AtomicLong done) {
+        CompletableFuture<Void> previous = NOW;
+        var next = room.nextMessage();
+        do {
+            List<FileMessage> batch = new ArrayList<>();
+            for (int bytes = 0; next.isPresent() && batch.size() < BATCH_MESSAGES_MAX; next = room.nextMessage()) {
+                bytes += next.get().imported(users).size();
+                if (bytes > BATCH_BYTES_MAX && !batch.isEmpty()) {
+                    break;
+                }
+                batch.add(next.get());
+            }
+            previous = tasks.submit(room.settings().line(), previous, () -> {
+                newMessages.addAndGet(group.take(batch));
+                progress.report(
+                        label, done.addAndGet(batch.size()), file.counts().messages());
+            });
+        } while (next.isPresent());
+    }
+
+    @Override
+    public void close() {
+        try (tasks;
+                members) {
+            to.warnings().summarize();
         }
-        Line.Content content = line.content().get();
-        ImportedMessage message =
-                ImportedMessage.bytes(sender, line.sentAt(), content.body().toByteArray(), content.contentType());
-        for (Map.Entry<String, String> header : content.headers().entrySet()) {
-            message = message.withHeader(header.getKey(), header.getValue());
-        }
-        return line.inReplyTo().flatMap(room::target).map(message::inReplyTo).orElse(message);
     }
 }

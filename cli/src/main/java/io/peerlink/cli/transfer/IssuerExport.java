@@ -23,9 +23,12 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** Writes a follower's events as the lines that {@link LineParser} reads. A user's line precedes the first line that names it. One thread at a time. */
 public final class IssuerExport implements FollowHandler {
@@ -36,19 +39,27 @@ public final class IssuerExport implements FollowHandler {
     private final String self;
     private final Duration defaultRetention;
     private final Consumer<JsonObject> lines;
+    private final Consumer<String> notes;
     /** The users whose lines need not be repeated for a message. */
     private final Set<String> described = new HashSet<>();
 
     private final boolean repeatsUsers;
+    private boolean listsBans = true;
 
     /** @param repeatsUsers whether each group's line comes with the current lines of its members, as a long-running export needs */
     public IssuerExport(
-            BackEnd backEnd, String self, Duration defaultRetention, boolean repeatsUsers, Consumer<JsonObject> lines) {
+            BackEnd backEnd,
+            String self,
+            Duration defaultRetention,
+            boolean repeatsUsers,
+            Consumer<JsonObject> lines,
+            Consumer<String> notes) {
         this.backEnd = backEnd;
         this.self = self;
         this.defaultRetention = defaultRetention;
         this.repeatsUsers = repeatsUsers;
         this.lines = lines;
+        this.notes = notes;
     }
 
     /** Returns a store for a single export, which needs no position. It takes no memory for each group. */
@@ -96,23 +107,60 @@ public final class IssuerExport implements FollowHandler {
     }
 
     private void group(FollowEvent.Group group) {
-        List<String> members = group.members().stream().map(GroupMember::peer).toList();
+        SortedSet<String> bans = bans(group.group());
+        List<String> users = Stream.concat(group.members().stream().map(GroupMember::peer), bans.stream())
+                .distinct()
+                .toList();
         if (repeatsUsers) {
-            members.forEach(described::remove);
+            users.forEach(described::remove);
         }
-        describe(members);
+        describe(users);
         JsonObject line = line("group", group.group());
         addIf(line, "title", !group.info().title().isEmpty(), group.info().title());
         addIf(line, "retention", !group.retention().equals(defaultRetention), Durations.format(group.retention()));
         line.addProperty("history", group.info().sharedHistory() ? "shared" : "joined");
         addIfTrue(line, "announcements", group.info().announcements());
+        if (!group.info().isPrivate()) {
+            line.addProperty("private", false);
+        }
         lines.accept(line);
         for (GroupMember member : group.members()) {
+            // The bans were read after the members, so they are newer.
+            if (bans.contains(member.peer())) {
+                continue;
+            }
             JsonObject membership = line("member", group.group());
             membership.addProperty("user", member.peer());
             membership.addProperty("role", member.role().name().toLowerCase(Locale.ROOT));
             lines.accept(membership);
         }
+        for (String user : bans) {
+            JsonObject ban = line("ban", group.group());
+            ban.addProperty("user", user);
+            lines.accept(ban);
+        }
+    }
+
+    private SortedSet<String> bans(String group) {
+        try {
+            return new TreeSet<>(listsBans ? backEnd.bans(group).join() : List.of());
+        } catch (CompletionException e) {
+            ErrorCode code = e.getCause() instanceof PeerLinkException refusal ? refusal.code() : ErrorCode.INTERNAL;
+            if (code == ErrorCode.UPGRADE_PENDING) {
+                listsBans = false;
+                notes.accept("warning: routers before version 0.7.0 cannot list bans, so the export omits them");
+            } else if (code != ErrorCode.UNKNOWN_NAME) {
+                throw e;
+            }
+            // With UNKNOWN_NAME, the group was deleted after the follower read it.
+            return new TreeSet<>();
+        }
+    }
+
+    @Override
+    public void onUserErased(String name) {
+        described.remove(name);
+        describe(List.of(name));
     }
 
     private void message(String type, String group, HistoryMessage message) {

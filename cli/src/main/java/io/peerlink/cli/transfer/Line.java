@@ -2,23 +2,64 @@ package io.peerlink.cli.transfer;
 
 import com.google.protobuf.ByteString;
 import io.peerlink.client.GroupRole;
-import io.peerlink.client.Profile;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
-/** One line of an import, which {@link LineParser} has validated. A user is named by its subject or its peer name, as the file spells it. */
+/**
+ * One line of an import, which {@link LineParser} has validated. A user is named by its subject or its peer name, as the file spells it. A field
+ * that the line lacks is empty.
+ */
 sealed interface Line {
     /**
      * @param byName whether {@code user} is a peer name instead of a subject
      * @param backEnd whether the name stands for the back end that imports the file
      */
-    record User(String user, boolean byName, boolean backEnd, Optional<Profile> profile, boolean suspended)
+    record User(
+            String user,
+            boolean byName,
+            boolean backEnd,
+            Optional<String> displayName,
+            Optional<String> description,
+            Optional<List<String>> tags,
+            Optional<Boolean> listed,
+            Optional<Boolean> suspended)
             implements Line {
         /** Describes a user that other lines name, but that has no line of its own. */
         static User undeclared(String subject) {
-            return new User(subject, false, false, Optional.empty(), false);
+            return new User(
+                    subject,
+                    false,
+                    false,
+                    Optional.empty(),
+                    Optional.empty(),
+                    Optional.empty(),
+                    Optional.empty(),
+                    Optional.empty());
+        }
+
+        boolean hasFields() {
+            return Stream.of(displayName, description, tags, listed, suspended).anyMatch(Optional::isPresent);
+        }
+
+        /** Adds the fields of another line about this user. Returns empty if the lines contradict each other. */
+        Optional<User> merge(User other) {
+            return Optional.of(or(other)).filter(merged -> merged.equals(other.or(this)));
+        }
+
+        private User or(User other) {
+            return new User(
+                    user,
+                    byName,
+                    backEnd,
+                    displayName.or(other::displayName),
+                    description.or(other::description),
+                    tags.or(other::tags),
+                    listed.or(other::listed),
+                    suspended.or(other::suspended));
         }
     }
 
@@ -30,19 +71,43 @@ sealed interface Line {
 
     record Group(
             String group,
-            String title,
+            Optional<String> title,
             Optional<Duration> retention,
-            boolean sharedHistory,
-            boolean announcements,
+            Optional<Boolean> sharedHistory,
+            Optional<Boolean> announcements,
+            Optional<Boolean> isPrivate,
             boolean deleted)
             implements OfGroup {
         static Group undeclared(String group) {
-            return new Group(group, "", Optional.empty(), true, false, false);
+            return new Group(
+                    group,
+                    Optional.empty(),
+                    Optional.empty(),
+                    Optional.empty(),
+                    Optional.empty(),
+                    Optional.empty(),
+                    false);
+        }
+
+        /** Adds the fields of another line about this group. Returns empty if the lines contradict each other. */
+        Optional<Group> merge(Group other) {
+            return Optional.of(or(other)).filter(merged -> merged.equals(other.or(this)));
+        }
+
+        private Group or(Group other) {
+            return new Group(
+                    group,
+                    title.or(other::title),
+                    retention.or(other::retention),
+                    sharedHistory.or(other::sharedHistory),
+                    announcements.or(other::announcements),
+                    isPrivate.or(other::isPrivate),
+                    deleted);
         }
     }
 
-    /** @param role empty for the role of a peer that joins */
-    record Member(String group, String user, Optional<GroupRole> role) implements OfGroup {}
+    /** A line of the type {@code member} or {@code ban}. */
+    record Member(String group, String user, Optional<GroupRole> role, boolean banned) implements OfGroup {}
 
     /**
      * @param content holds the body, its type and the headers; empty for a retracted message

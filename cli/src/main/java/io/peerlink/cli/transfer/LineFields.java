@@ -11,6 +11,7 @@ import com.google.gson.stream.JsonToken;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.StringReader;
+import java.math.BigDecimal;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +25,11 @@ final class LineFields {
 
     private static final int VALUES_MAX = 1_000;
     private static final Pattern INTEGER = Pattern.compile("-?[0-9]{1,30}");
+    private static final Pattern FLOAT = Pattern.compile("-?[0-9]{1,30}(\\.[0-9]{1,30})?([eE][+-]?[0-9]{1,3})?");
+    /** From here on, a double stands for several integers. */
+    private static final BigDecimal EXACT_FLOAT_END = BigDecimal.valueOf(1L << 53);
+
+    private static final String ID = "a string or an integer";
 
     private final JsonObject object;
     private int values;
@@ -33,7 +39,7 @@ final class LineFields {
         reader.setStrictness(Strictness.STRICT);
         try {
             if (reader.peek() != JsonToken.BEGIN_OBJECT) {
-                throw new InvalidLine("the line must be one JSON object; jq -c '.[]' converts an array");
+                throw new InvalidLine("the line must be one JSON object");
             }
             object = read(reader, 1).getAsJsonObject();
             if (reader.peek() != JsonToken.END_DOCUMENT) {
@@ -41,13 +47,20 @@ final class LineFields {
             }
         } catch (EOFException e) {
             throw new InvalidLine("the JSON ends early, at " + InvalidLine.quote(reader.getPath())
-                    + "; an object must be on one line");
+                    + "; an object must be on one line" + causeIfDoubled(line));
         } catch (IOException e) {
             String cause = String.valueOf(e.getMessage()).contains("surrogate")
                     ? ": a string has half of a surrogate pair, as if it was cut inside an emoji"
-                    : "";
+                    : causeIfDoubled(line);
             throw new InvalidLine("the JSON is malformed at " + InvalidLine.quote(reader.getPath()) + cause);
         }
+    }
+
+    /** A doubled backslash no longer escapes the quotation mark after it. */
+    private static String causeIfDoubled(String line) {
+        return line.contains("\\\"") && Backslashes.looksDoubled(line)
+                ? ": its backslashes seem doubled; " + Backslashes.REMEDY
+                : "";
     }
 
     /** Gson's own parser would let the last of two equal names win. */
@@ -82,10 +95,10 @@ final class LineFields {
         };
     }
 
-    /** Refuses any other field, so that a misspelled one is not silently lost. */
+    /** Refuses any other field, so that a misspelled one is not silently lost. A table of several types has the other types' columns as nulls. */
     void requireOnly(List<String> known) {
         for (String name : object.keySet()) {
-            if (!name.equals("type") && !known.contains(name)) {
+            if (!name.equals("type") && !known.contains(name) && has(name)) {
                 throw new InvalidLine("unknown field " + InvalidLine.quote(name) + "; use " + String.join(", ", known));
             }
         }
@@ -103,37 +116,56 @@ final class LineFields {
         return find(name).map(value -> text(name, value, "a string"));
     }
 
-    /** Reads an identifier, which a database may have written as an integer. */
+    Optional<String> textOrNumber(String name) {
+        return find(name).map(value -> isNumber(value) ? value.getAsString() : text(name, value, "a string"));
+    }
+
+    /** Reads an identifier, which a database may have written as an integer, and pandas as a whole float. */
     Optional<String> id(String name) {
-        return find(name)
-                .map(value -> value instanceof JsonPrimitive number
-                                && number.isNumber()
-                                && INTEGER.matcher(number.getAsString()).matches()
-                        ? number.getAsString()
-                        : text(name, value, "a string or an integer"));
+        return find(name).map(value -> isNumber(value) ? integer(name, value.getAsString()) : text(name, value, ID));
+    }
+
+    private static boolean isNumber(JsonElement value) {
+        return value instanceof JsonPrimitive primitive && primitive.isNumber();
+    }
+
+    private static String integer(String name, String number) {
+        if (INTEGER.matcher(number).matches()) {
+            return number;
+        }
+        BigDecimal value = FLOAT.matcher(number).matches() ? new BigDecimal(number).stripTrailingZeros() : null;
+        if (value == null || value.scale() > 0) {
+            throw wrongType(name, ID);
+        }
+        if (value.abs().compareTo(EXACT_FLOAT_END) >= 0) {
+            throw new InvalidLine("the field " + name + " is the float " + number
+                    + ", which is too large to be exact; write the column as integers or strings");
+        }
+        return value.toBigInteger().toString();
     }
 
     static InvalidLine missing(String name) {
         return new InvalidLine("the field " + name + " is missing");
     }
 
-    /** Reads a boolean, which SQLite and MySQL write as 0 or 1. */
+    /** Reads a boolean, which SQLite and MySQL write as 0 or 1, and pandas as 0.0 or 1.0. */
     Optional<Boolean> flag(String name) {
         return find(name).map(value -> switch (value.toString()) {
-            case "true", "1" -> true;
-            case "false", "0" -> false;
+            case "true", "1", "1.0" -> true;
+            case "false", "0", "0.0" -> false;
             default -> throw wrongType(name, "true or false");
         });
     }
 
-    List<String> texts(String name) {
-        JsonElement value = find(name).orElseGet(JsonArray::new);
-        if (!value.isJsonArray()) {
-            throw wrongType(name, "an array of strings");
-        }
-        return value.getAsJsonArray().asList().stream()
-                .map(element -> text(name, element, "an array of strings"))
-                .toList();
+    Optional<List<String>> texts(String name) {
+        return find(name).map(value -> {
+            if (!value.isJsonArray()) {
+                throw wrongType(name, "an array of strings");
+            }
+            return value.getAsJsonArray().asList().stream()
+                    .map(element -> text(name, element, "an array of strings"))
+                    .toList();
+        });
     }
 
     /** Reads an object of strings, numbers and booleans as text, in its own order. */

@@ -2,7 +2,6 @@ package io.peerlink.cli.transfer;
 
 import com.google.protobuf.ByteString;
 import io.peerlink.client.GroupRole;
-import io.peerlink.client.Profile;
 import io.peerlink.client.encryption.ContentMetadata;
 import io.peerlink.protocol.v1.Header;
 import io.peerlink.text.BodyCharset;
@@ -34,8 +33,9 @@ final class LineParser {
             "back_end",
             "outsider");
     private static final List<String> GROUP =
-            List.of("group", "title", "retention", "history", "announcements", "deleted");
+            List.of("group", "title", "retention", "history", "announcements", "private", "deleted");
     private static final List<String> MEMBER = List.of("group", "user", "role");
+    private static final List<String> BAN = List.of("group", "user");
     private static final List<String> MESSAGE = List.of(
             "group",
             "id",
@@ -52,6 +52,7 @@ final class LineParser {
             "reactions");
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,63}");
     private static final Pattern STRAY = Pattern.compile("[\\p{Cc}\\ufeff]|^\\p{Z}|\\p{Z}$");
+    private static final Pattern EPOCH_TIME = Pattern.compile("-?[0-9]+(\\.[0-9]+)?([eE][+-]?[0-9]+)?");
     private static final int BODY_BYTES_MAX = 1 << 20;
     private static final int ID_LENGTH_MAX = 255;
 
@@ -65,6 +66,7 @@ final class LineParser {
             case "user" -> user(fields);
             case "group" -> group(fields);
             case "member" -> member(fields);
+            case "ban" -> ban(fields);
             case "message" -> message(fields);
             case "gap" -> new Line.Ignored();
             case "changed", "reset" ->
@@ -72,7 +74,7 @@ final class LineParser {
                         + " updates an earlier export; import an export that was made without --state");
             default ->
                 throw new InvalidLine(
-                        "unknown type " + InvalidLine.quote(type) + "; use user, group, member or message");
+                        "unknown type " + InvalidLine.quote(type) + "; use user, group, member, ban or message");
         };
     }
 
@@ -93,45 +95,51 @@ final class LineParser {
                     + " was not a user of the exported issuer; remove the field outsider to make it one, or"
                     + " rename that field to back_end to import its messages as the back end's");
         }
-        boolean hasProfile =
-                Stream.of("display_name", "description", "tags", "listed").anyMatch(fields::has);
         return new Line.User(
                 user,
                 byName,
                 fields.flag("back_end").orElse(false),
-                hasProfile ? Optional.of(profile(user, fields)) : Optional.empty(),
-                fields.flag("suspended").orElse(false) || fields.flag("erased").orElse(false));
+                fields.text("display_name").map(text -> label("display_name", text, 64)),
+                fields.text("description").map(LineParser::description),
+                fields.texts("tags").map(LineParser::tags),
+                fields.flag("listed"),
+                fields.flag("erased").filter(erased -> erased).or(() -> fields.flag("suspended")));
     }
 
-    private static Profile profile(String user, LineFields fields) {
-        String description = fields.text("description").orElse("").replace("\r\n", "\n");
+    private static String description(String text) {
+        String description = text.replace("\r\n", "\n");
         label("description", description.replace('\n', ' '), 1_000);
-        List<String> tags = fields.texts("tags");
+        return description;
+    }
+
+    /** Returns the tags as the routers store them. */
+    private static List<String> tags(List<String> tags) {
         if (tags.size() > 16) {
             throw new InvalidLine("a user can have at most 16 tags");
         }
-        tags.forEach(tag -> name("the tag", tag));
-        return new Profile(
-                user,
-                label("display_name", fields.text("display_name").orElse(""), 64),
-                description,
-                tags,
-                fields.flag("listed").orElse(true));
+        return tags.stream()
+                .map(tag -> name("the tag", tag).toLowerCase(Locale.ROOT))
+                .distinct()
+                .toList();
     }
 
     private static Line group(LineFields fields) {
         fields.requireOnly(GROUP);
-        String history = fields.text("history").orElse("shared");
+        return new Line.Group(
+                groupName(fields),
+                fields.text("title").map(text -> label("title", text, 100)),
+                fields.text("retention").map(LineParser::retention),
+                fields.text("history").map(LineParser::isShared),
+                fields.flag("announcements"),
+                fields.flag("private"),
+                fields.flag("deleted").orElse(false));
+    }
+
+    private static boolean isShared(String history) {
         if (!List.of("shared", "joined").contains(history)) {
             throw new InvalidLine("history must be shared or joined, not " + InvalidLine.quote(history));
         }
-        return new Line.Group(
-                groupName(fields),
-                label("title", fields.text("title").orElse(""), 100),
-                fields.text("retention").map(LineParser::retention),
-                history.equals("shared"),
-                fields.flag("announcements").orElse(false),
-                fields.flag("deleted").orElse(false));
+        return history.equals("shared");
     }
 
     private static Duration retention(String text) {
@@ -144,7 +152,12 @@ final class LineParser {
     private static Line member(LineFields fields) {
         fields.requireOnly(MEMBER);
         return new Line.Member(
-                groupName(fields), subject(fields, "user"), fields.text("role").map(LineParser::role));
+                groupName(fields), subject(fields, "user"), fields.text("role").map(LineParser::role), false);
+    }
+
+    private static Line ban(LineFields fields) {
+        fields.requireOnly(BAN);
+        return new Line.Member(groupName(fields), subject(fields, "user"), Optional.empty(), true);
     }
 
     private static GroupRole role(String text) {
@@ -176,7 +189,12 @@ final class LineParser {
     }
 
     private static Instant sentAt(LineFields fields) {
-        String text = fields.id("sent_at").orElseThrow(() -> LineFields.missing("sent_at"));
+        String text = fields.textOrNumber("sent_at").orElseThrow(() -> LineFields.missing("sent_at"));
+        if (EPOCH_TIME.matcher(text).matches()) {
+            throw new InvalidLine("sent_at " + InvalidLine.quote(text)
+                    + " is an epoch time, which does not state its unit; use RFC 3339, such as 2024-03-01T09:00:00+01:00"
+                    + " (pandas: date_format=\"iso\")");
+        }
         Instant time;
         try {
             time = Times.parse(text, Optional.empty());

@@ -2,7 +2,6 @@ package io.peerlink.cli.transfer;
 
 import io.peerlink.cli.error.ExitCode;
 import io.peerlink.cli.error.Failure;
-import io.peerlink.client.BackEnd;
 import io.peerlink.client.ErrorCode;
 import io.peerlink.client.GroupRole;
 import java.util.HashMap;
@@ -13,7 +12,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -22,100 +20,110 @@ import java.util.stream.Collectors;
  */
 final class MemberImport implements AutoCloseable {
     private static final int NAMES_PER_CALL = 1_000;
-    /** Stands for the role of a peer that joins. */
-    private static final String DEFAULT_ROLE = "-";
+    private static final String NO_ROLE = "-";
 
-    private final BackEnd backEnd;
-    private final ImportTasks tasks;
+    private final Destination to;
+    private final UserImport users;
     private final Progress progress;
     private final Spool groups = new Spool(8 << 20);
     /** The unfinished step of each user that has one. */
     private final Map<String, CompletableFuture<Void>> adding = new ConcurrentHashMap<>();
 
     private final AtomicLong done = new AtomicLong();
-    private long total;
+    private final AtomicLong total = new AtomicLong();
 
-    private record Member(long line, String role, String user) {}
-
-    MemberImport(BackEnd backEnd, ImportTasks tasks, Progress progress) {
-        this.backEnd = backEnd;
-        this.tasks = tasks;
+    MemberImport(Destination to, UserImport users, Progress progress) {
+        this.to = to;
+        this.users = users;
         this.progress = progress;
     }
 
-    void plan(Room room, Predicate<String> canJoin) {
-        GroupRole usual = room.settings().value().announcements() ? GroupRole.READER : GroupRole.MEMBER;
-        List<String> members = room.members().stream()
-                .filter(member -> canJoin.test(member.value().user()))
-                .map(member -> member.line() + "\t"
-                        + member.value()
-                                .role()
-                                .filter(role -> role != usual)
-                                .map(GroupRole::name)
-                                .orElse(DEFAULT_ROLE) + "\t" + member.value().user())
-                .toList();
+    /** @param usual the role that a member gets if the request names none, if it is known. Such a request needs no lookup of names. */
+    synchronized void plan(Room room, List<Numbered<Line.Member>> members, Optional<GroupRole> usual) {
         for (int from = 0; from < members.size(); from += NAMES_PER_CALL) {
-            List<String> part = members.subList(from, Math.min(members.size(), from + NAMES_PER_CALL));
+            String part = members.subList(from, Math.min(members.size(), from + NAMES_PER_CALL)).stream()
+                    .map(member -> member.line() + "\t" + text(member.value().role()) + "\t"
+                            + member.value().user())
+                    .collect(Collectors.joining("\n"));
             groups.add(
                     new Spool.Key("", 0, room.lastSentAtMs(), room.settings().line()),
-                    room.name() + "\n" + String.join("\n", part));
+                    room.name() + "\n" + text(usual) + "\n" + part);
         }
-        total += members.size();
+        total.addAndGet(members.size());
     }
 
-    void addAll() {
+    private static String text(Optional<GroupRole> role) {
+        return role.map(GroupRole::name).orElse(NO_ROLE);
+    }
+
+    private static Optional<GroupRole> role(String text) {
+        return text.equals(NO_ROLE) ? Optional.empty() : Optional.of(GroupRole.valueOf(text));
+    }
+
+    /** Call it after the last {@link #plan}. */
+    void submitAll() {
         for (Spool.Cursor items = groups.read(); items.peek().isPresent(); ) {
             Spool.Item item = items.next();
             List<String> lines = item.value().lines().toList();
-            List<Member> members = lines.stream()
-                    .skip(1)
+            String group = lines.get(0);
+            List<Numbered<Line.Member>> members = lines.stream()
+                    .skip(2)
                     .map(line -> line.split("\t", 3))
-                    .map(parts -> new Member(Long.parseLong(parts[0]), parts[1], parts[2]))
+                    .map(parts -> new Numbered<>(
+                            Long.parseLong(parts[0]), new Line.Member(group, parts[2], role(parts[1]), false)))
                     .toList();
-            CompletableFuture<Void> earlier = CompletableFuture.allOf(members.stream()
-                    .map(member -> adding.get(member.user()))
+            List<String> names =
+                    members.stream().map(member -> member.value().user()).toList();
+            CompletableFuture<Void> earlier = CompletableFuture.allOf(names.stream()
+                    .map(adding::get)
                     .filter(Objects::nonNull)
                     .distinct()
                     .toArray(CompletableFuture<?>[]::new));
-            CompletableFuture<Void> step = tasks.submit(item.key().line(), earlier, () -> add(lines.get(0), members));
-            members.forEach(member -> adding.put(member.user(), step));
-            step.thenRun(() -> members.forEach(member -> adding.remove(member.user(), step)));
+            CompletableFuture<Void> step =
+                    to.tasks().submit(item.key().line(), earlier, () -> add(group, role(lines.get(1)), members));
+            names.forEach(user -> adding.put(user, step));
+            step.thenRun(() -> names.forEach(user -> adding.remove(user, step)));
         }
     }
 
-    private void add(String group, List<Member> members) {
-        members.stream().collect(Collectors.groupingBy(Member::role)).forEach((role, alike) -> {
-            Map<String, Member> byName = new HashMap<>();
-            Map<String, ErrorCode> skipped;
-            if (role.equals(DEFAULT_ROLE)) {
-                alike.forEach(member -> byName.put(member.user(), member));
-                skipped = tasks.call(() -> backEnd.putGroup(group, byName.keySet()))
-                        .skipped();
+    private void add(String group, Optional<GroupRole> usual, List<Numbered<Line.Member>> members) {
+        members.stream()
+                .collect(Collectors.groupingBy(
+                        member -> member.value().role().filter(role -> !usual.equals(Optional.of(role)))))
+                .forEach((role, alike) -> addWithRole(group, role, alike));
+        progress.report("members", done.addAndGet(members.size()), total.get());
+    }
+
+    private void addWithRole(String group, Optional<GroupRole> role, List<Numbered<Line.Member>> members) {
+        Map<String, Numbered<Line.Member>> byName = new HashMap<>();
+        for (Numbered<Line.Member> member : members) {
+            String user = member.value().user();
+            byName.put(role.isEmpty() ? user : users.peerName(user).orElse(user), member);
+        }
+        Map<String, ErrorCode> skipped = to.tasks()
+                .call(() -> role.isEmpty()
+                        ? to.backEnd().putGroup(group, byName.keySet()).thenApply(result -> result.skipped())
+                        : to.backEnd().addMembers(group, byName.keySet(), role));
+        byName.forEach((name, member) -> {
+            ErrorCode code = skipped.get(name);
+            if (code == null) {
+                to.marks().add(GroupPlan.markOfJoin(member.value()));
             } else {
-                alike.forEach(member -> byName.put(
-                        tasks.call(() -> backEnd.getUser(member.user())).name(), member));
-                skipped = tasks.call(
-                        () -> backEnd.addMembers(group, byName.keySet(), Optional.of(GroupRole.valueOf(role))));
+                refuse(member, code);
             }
-            skipped.forEach((name, code) -> refuse(group, Objects.requireNonNull(byName.get(name)), code));
         });
-        progress.report("members", done.addAndGet(members.size()), total);
     }
 
-    private void refuse(String group, Member member, ErrorCode code) {
-        String cause = InvalidLine.quote(member.user()) + " was not added to " + group + ", because of " + code;
-        if (code == ErrorCode.BANNED) {
-            // The ban is newer than the file.
-            progress.note("warning: line " + member.line() + ": " + cause);
-        } else {
-            tasks.refuse(
-                    member.line(),
-                    new Failure(ExitCode.of(code), code.name(), cause, "remove the line, or raise the limit"));
-        }
+    private void refuse(Numbered<Line.Member> line, ErrorCode code) {
+        Line.Member member = line.value();
+        String cause =
+                InvalidLine.quote(member.user()) + " was not added to " + member.group() + ", because of " + code;
+        String remedy = "remove the line, or " + (code == ErrorCode.BANNED ? "lift the ban" : "raise the limit");
+        to.tasks().refuse(line.line(), new Failure(ExitCode.of(code), code.name(), cause, remedy));
     }
 
     @Override
-    public void close() {
+    public synchronized void close() {
         groups.close();
     }
 }

@@ -1,9 +1,5 @@
 package io.peerlink.cli.transfer;
 
-import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.OptionalInt;
 
 /** Maps the ids of one group's messages to their numbers. It stores a hash of 64 bits for each id, so a million ids take 24 MiB. Not thread-safe. */
@@ -26,7 +22,7 @@ final class MessageNumbers {
         if (size >= hashes.length / 4 * 3) {
             grow();
         }
-        long hash = hash(id);
+        long hash = Hash64.of(id);
         int slot = slot(hash);
         if (numbers[slot] != 0) {
             throw new InvalidLine("another message of the group has the id " + InvalidLine.quote(id));
@@ -37,7 +33,7 @@ final class MessageNumbers {
     }
 
     OptionalInt get(String id) {
-        int number = numbers[slot(hash(id))];
+        int number = numbers[slot(Hash64.of(id))];
         return number == 0 ? OptionalInt.empty() : OptionalInt.of(number);
     }
 
@@ -64,15 +60,6 @@ final class MessageNumbers {
                 hashes[slot] = oldHashes[i];
                 numbers[slot] = oldNumbers[i];
             }
-        }
-    }
-
-    private static long hash(String id) {
-        try {
-            return ByteBuffer.wrap(MessageDigest.getInstance("SHA-256").digest(id.getBytes(StandardCharsets.UTF_8)))
-                    .getLong();
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JDK has SHA-256", e);
         }
     }
 }

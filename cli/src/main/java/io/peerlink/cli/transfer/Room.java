@@ -16,7 +16,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** All lines about one group, read from the sorted spool. Its messages stay in the spool until {@link #nextMessage} takes them. Not thread-safe. */
+/** All lines about one group, read from the sorted spool. Its messages stay in the spool until one thread takes them with {@link #nextMessage}. */
 final class Room {
     // The kinds of a group's items, in the order of reading. The ids precede the messages, so that a reply can name a
     // later message.
@@ -40,6 +40,7 @@ final class Room {
     private boolean declared;
     private @Nullable Numbered<String> spelling;
     private int messages;
+    private int taken;
     private long lastSentAtMs;
 
     /** Adds a line about a group to a spool. */
@@ -99,8 +100,13 @@ final class Room {
         if (!declared) {
             settings = new Numbered<>(line, group);
             declared = true;
-        } else if (!group.equals(settings.value())) {
-            throw new InvalidLine("line " + settings.line() + " gives the group " + name + " other settings");
+        } else {
+            settings = new Numbered<>(
+                    settings.line(),
+                    settings.value()
+                            .merge(group)
+                            .orElseThrow(() -> new InvalidLine(
+                                    "line " + settings.line() + " gives the group " + name + " other settings")));
         }
     }
 
@@ -111,7 +117,10 @@ final class Room {
         }
         Numbered<Line.Member> earlier = members.putIfAbsent(member.user(), new Numbered<>(line, member));
         if (earlier != null && !earlier.value().equals(member)) {
-            throw new InvalidLine("line " + earlier.line() + " gives this member another role");
+            throw new InvalidLine("line " + earlier.line()
+                    + (earlier.value().banned() == member.banned()
+                            ? " gives this member another role"
+                            : " contradicts this line, because a member cannot be banned"));
         }
     }
 
@@ -134,6 +143,7 @@ final class Room {
         return settings;
     }
 
+    /** Returns the lines of the members and of the bans. */
     Collection<Numbered<Line.Member>> members() {
         return members.values();
     }
@@ -153,7 +163,7 @@ final class Room {
     }
 
     /** Resolves the id of a message in the file. The id of a message in another conversation, as an export can have it, stays. */
-    Optional<MessageId> target(String id) {
+    private Optional<MessageId> target(String id) {
         OptionalInt number = numbers.get(id);
         if (number.isPresent()) {
             return Optional.of(new MessageId(name, number.getAsInt()));
@@ -169,12 +179,14 @@ final class Room {
     }
 
     /** Returns the next message by time. Messages with the same time keep the file's order. */
-    Optional<Numbered<Line.Message>> nextMessage() {
+    Optional<FileMessage> nextMessage() {
         if (!items.isAt(name)) {
             return Optional.empty();
         }
         Spool.Item item = items.next();
-        return Optional.of(new Numbered<>(item.key().line(), (Line.Message) LineParser.parse(item.value())));
+        Line.Message message = (Line.Message) LineParser.parse(item.value());
+        return Optional.of(new FileMessage(
+                item.key().line(), ++taken, message, message.inReplyTo().flatMap(this::target)));
     }
 
     void skipMessages() {

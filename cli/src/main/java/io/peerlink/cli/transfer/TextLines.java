@@ -12,7 +12,10 @@ import java.nio.charset.CodingErrorAction;
 import java.util.zip.GZIPInputStream;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the lines of a file as people save it: plain or gzip, in UTF-8 or UTF-16, with or without a byte order mark, and with any line ending. */
+/**
+ * Reads the lines of a file as people save it: plain or gzip, in UTF-8 or UTF-16, with or without a byte order mark, and with any line ending. In a
+ * file that is a JSON array, each element counts as a line.
+ */
 final class TextLines {
     /** Room for the largest body that routers can accept, even if JSON escapes every byte. */
     static final int LENGTH_MAX = 8 << 20;
@@ -24,6 +27,7 @@ final class TextLines {
     private final Charset charset;
     private final Reader reader;
     private final char[] buffer = new char[BUFFER];
+    private final @Nullable ArrayElements array;
     private int position;
     private int end;
     private boolean afterCarriageReturn;
@@ -42,6 +46,14 @@ final class TextLines {
                 charset.newDecoder()
                         .onMalformedInput(CodingErrorAction.REPLACE)
                         .replaceWith(String.valueOf(MALFORMED)));
+        fill();
+        array = new String(buffer, 0, end).replace('\ufeff', ' ').stripLeading().startsWith("[")
+                ? new ArrayElements()
+                : null;
+    }
+
+    boolean isArray() {
+        return array != null;
     }
 
     private static byte[] peek(InputStream input) throws IOException {
@@ -73,6 +85,21 @@ final class TextLines {
      */
     @Nullable String next() throws IOException {
         number++;
+        return array == null ? nextLine() : nextElement(array);
+    }
+
+    private @Nullable String nextElement(ArrayElements elements) throws IOException {
+        while (position < end || fill()) {
+            String element = elements.add(buffer[position++]);
+            if (element != null) {
+                return element;
+            }
+        }
+        elements.requireEnd();
+        return null;
+    }
+
+    private @Nullable String nextLine() throws IOException {
         StringBuilder line = new StringBuilder();
         while (position < end || fill()) {
             if (afterCarriageReturn && buffer[position] == '\n') {

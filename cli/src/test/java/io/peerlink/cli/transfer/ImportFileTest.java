@@ -46,13 +46,10 @@ final class ImportFileTest {
             file.read(input);
             file.forEachRoom(room -> {
                 for (var next = room.nextMessage(); next.isPresent(); next = room.nextMessage()) {
-                    Line.Message line = next.get().value();
+                    Line.Message line = next.get().message();
                     messages.add(line.sentAt() + " "
                             + line.content().orElseThrow().body().toStringUtf8()
-                            + line.inReplyTo()
-                                    .flatMap(room::target)
-                                    .map(id -> " " + id)
-                                    .orElse(""));
+                            + next.get().inReplyTo().map(id -> " " + id).orElse(""));
                 }
             });
         }
@@ -105,8 +102,67 @@ final class ImportFileTest {
         assertThat(notes).singleElement().asString().contains("in_reply_to is dropped", "line 3");
     }
 
+    @Test
+    void acceptsNullColumnsOfOtherTypesAndWholeFloats() {
+        assertThat(read(file(
+                        "{'type':'user','subject':17.0,'listed':1.0,'group':null,'sent_at':null,'text':null}",
+                        message(TIME, "'text':'a','id':501.0,'in_reply_to':null,'role':null,'retracted':0.0"),
+                        message(TIME, "'text':'b','id':5.02e2,'in_reply_to':501"),
+                        message(TIME, "'text':'c','in_reply_to':'502'"))))
+                .containsExactly(TIME + " a", TIME + " b room/1", TIME + " c room/2");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"[%s,%s]", "\ufeff\r\n[\r\n  %s, \r\n  %s\r\n]\r\n", "[%s]\n[]\n[%s]\n"})
+    void readsAJsonArray(String layout) {
+        String element = message(TIME, "\n'text':'], \\'{\\\\','headers':{'a':'b'}");
+
+        assertThat(read(file(layout.formatted(element, element))))
+                .containsExactly(TIME + " ], \"{\\", TIME + " ], \"{\\");
+    }
+
+    @Test
+    void anArrayMayBeLongerThanALine() {
+        String element = message(TIME, "'text':'" + "x".repeat(1_000_000) + "'");
+
+        assertThat(read(file("[" + String.join(",", Collections.nCopies(9, element)) + "]")))
+                .hasSize(9);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "[%s,         | line 2: the JSON array is cut short",
+                "[%s          | line 1: the JSON array is cut short",
+                "[%s,7]       | line 2: the line must be one JSON object",
+                "[%s] {}      | line 2: the file has other text after its JSON array"
+            })
+    void refusesAnInvalidArray(String layout, String error) {
+        assertThatThrownBy(() -> read(file(layout.formatted(message(TIME, "'text':'x'")))))
+                .hasMessage(error);
+    }
+
+    @Test
+    void warnsIfAllBackslashesAreDoubled() {
+        String doubled = message(TIME, "'text':'one\\\\ntwo'");
+
+        read(file(doubled, message(TIME, "'text':'one\\ntwo'")));
+        read(file(doubled, message(TIME, "'text':'C:\\\\Users'")));
+        assertThat(notes).isEmpty();
+        read(file(message(TIME, "'text':'x'"), doubled));
+        assertThat(notes).singleElement().asString().contains("backslashes are doubled", "psql -At", "line 2");
+    }
+
     static Stream<List<String>> invalidLines() {
         return Stream.of(
+                List.of(message(TIME, "'text':'say \\\\'hi\\\\''"), "backslashes seem doubled"),
+                List.of(message("1709280000", "'text':'x'"), "is an epoch time"),
+                List.of(message("@", "'text':'x'").replace("'@'", "1709280000000"), "is an epoch time"),
+                List.of(message("@", "'text':'x'").replace("'@'", "1709280000.25"), "is an epoch time"),
+                List.of(message(TIME, "'text':'x','id':2.5"), "a string or an integer"),
+                List.of(message(TIME, "'text':'x','id':1.2345678901e+18"), "too large to be exact"),
+                List.of(message(TIME, "'text':'x','role':'admin'"), "unknown field"),
                 List.of(message("2024-03-01T09:00:00", "'text':'x'"), "use RFC 3339"),
                 List.of(message("2024-02-30T09:00:00Z", "'text':'x'"), "use RFC 3339"),
                 List.of(message("1970-01-01T00:00:00Z", "'text':'x'"), "after the start of 1970"),
@@ -136,6 +192,14 @@ final class ImportFileTest {
                 .isInstanceOf(CliException.class)
                 .hasMessageStartingWith("line 3: ")
                 .hasMessageContaining(lineAndCause.get(1));
+    }
+
+    @Test
+    void refusesABannedMember() {
+        String member = "{'type':'member','group':'room','user':'ann'}";
+
+        assertThatThrownBy(() -> read(file(member, member.replace("member", "ban"))))
+                .hasMessage("line 2: line 1 contradicts this line, because a member cannot be banned");
     }
 
     @Test

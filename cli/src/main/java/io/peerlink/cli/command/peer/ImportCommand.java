@@ -41,7 +41,7 @@ import picocli.CommandLine.Spec;
             "  {\"type\":\"member\",\"group\":\"t-17\",\"user\":\"ann\"}",
             "  {\"type\":\"message\",\"group\":\"t-17\",\"sender\":\"ann\",",
             "   \"sent_at\":\"2024-03-01T09:00:00+01:00\",\"text\":\"Where is it?\"}%n",
-            "Each object must be on one line. docs/moving-in.md describes all fields."
+            "Each object must be on one line, unless the file is one JSON array. docs/moving-in.md describes all fields."
         })
 public final class ImportCommand implements Callable<Integer> {
     @Spec
@@ -56,7 +56,8 @@ public final class ImportCommand implements Callable<Integer> {
 
     @Option(
             names = "--check",
-            description = "validate the file and change nothing; with a credential, also check the routers' limits")
+            description =
+                    "validate the file and change nothing; with a credential, also check the routers' limits and existing groups")
     private boolean check;
 
     @Parameters(paramLabel = "FILE", description = "plain or gzip; - reads standard input")
@@ -113,6 +114,9 @@ public final class ImportCommand implements Callable<Integer> {
                 counts.groups(),
                 counts.groupsWithOwnRetention(),
                 counts.messages()));
+        if (check) {
+            Importer.check(client, issuer, file, progress);
+        }
         print(task.printer(), counts, check ? 0 : Importer.run(client, issuer, file, progress));
     }
 

@@ -86,7 +86,11 @@ final class IssuerExportOptions {
         BackEnd backEnd = task.client().backEnd(issuer);
         PrintStream out = new PrintStream(System.out, true, StandardCharsets.UTF_8);
         return new IssuerExport(
-                backEnd, task.client().name(), task.await(backEnd.retention()).byDefault(), follow, line -> {
+                backEnd,
+                task.client().name(),
+                task.await(backEnd.retention()).byDefault(),
+                follow,
+                line -> {
                     out.print(Printer.line(line) + "\n");
                     if (out.checkError()) {
                         throw new CliException(
@@ -95,6 +99,7 @@ final class IssuerExportOptions {
                                 "cannot write to standard output",
                                 "with --state, the next run continues at this line");
                     }
-                });
+                },
+                System.err::println);
     }
 }

@@ -1,0 +1,93 @@
+package io.peerlink.integration.cli;
+
+import com.google.gson.JsonObject;
+import io.peerlink.cli.transfer.ImportFile;
+import io.peerlink.cli.transfer.Importer;
+import io.peerlink.cli.transfer.IssuerExport;
+import io.peerlink.cli.transfer.Progress;
+import io.peerlink.client.BackEnd;
+import io.peerlink.client.FollowStore;
+import io.peerlink.client.PeerLinkClient;
+import io.peerlink.client.identity.ApiToken;
+import io.peerlink.integration.support.TestIssuer;
+import io.peerlink.integration.support.web.WebClient;
+import io.peerlink.testkit.internal.EmbeddedRouter;
+import java.io.ByteArrayInputStream;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+
+/** A router with the back end of the issuer "shop", which imports and exports in the test's JVM. In lines, single quotes stand for double quotes. */
+final class ImportSite implements AutoCloseable {
+    static final TestIssuer SHOP = new TestIssuer("shop");
+
+    private final EmbeddedRouter router =
+            EmbeddedRouter.start(SHOP.config(), "retention.max = 3650d", "tick = 100ms", "limits.sends-per-second = 0");
+    final WebClient api;
+    final PeerLinkClient client;
+    final BackEnd backEnd;
+    /** The notes of the last import. */
+    final List<String> notes = new ArrayList<>();
+
+    ImportSite() {
+        WebClient operator = WebClient.of(router.webAddress());
+        api = operator.register("api");
+        operator.put("/v1/peers/api/grant", "{'issuer':'shop'}").expect(204);
+        client = PeerLinkClient.builder()
+                .servers(router.address())
+                .token(ApiToken.of(api.token()))
+                .build();
+        client.connect();
+        backEnd = client.backEnd("shop");
+    }
+
+    String address() {
+        return router.address();
+    }
+
+    /** Returns a message line with these further fields. */
+    static String message(String group, String sender, int second, String fields) {
+        return "{'type':'message','group':'%s','sender':'%s','sent_at':'%s',%s}"
+                .formatted(group, sender, Instant.ofEpochSecond(1_600_000_000 + second), fields);
+    }
+
+    static String member(String group, String user) {
+        return "{'type':'member','group':'%s','user':'%s'}".formatted(group, user);
+    }
+
+    /** Returns the number of messages that the import stored. */
+    long importLines(String... lines) {
+        notes.clear();
+        Progress progress = new Progress(notes::add, Duration.ofHours(1));
+        try (ImportFile file = new ImportFile(progress)) {
+            file.read(new ByteArrayInputStream(
+                    String.join("\n", lines).replace('\'', '"').getBytes(StandardCharsets.UTF_8)));
+            return Importer.run(client, "shop", file, progress);
+        }
+    }
+
+    /** Exports what has changed since the last export with this store. */
+    List<JsonObject> export(FollowStore store) {
+        List<JsonObject> lines = new ArrayList<>();
+        backEnd.catchUp(store, new IssuerExport(backEnd, "api", Duration.ofDays(7), false, lines::add, notes::add))
+                .ended()
+                .join();
+        return lines;
+    }
+
+    /** Returns the lines of a complete export that contain the text. */
+    List<String> exported(String text) {
+        return export(IssuerExport.withoutState()).stream()
+                .map(line -> line.toString().replace('"', '\''))
+                .filter(line -> line.contains(text))
+                .toList();
+    }
+
+    @Override
+    public void close() {
+        client.close();
+        router.close();
+    }
+}
