@@ -32,8 +32,16 @@ export function backoff(failures, firstMs, maxMs) {
 export function retryAfterMs(headers) {
   const header = headers.get("Retry-After") ?? "";
   // Without a Date header, the device's clock has to serve.
-  const ms = /^[\d.]+$/.test(header) ? Number(header) * 1_000 : Date.parse(header) - (Date.parse(headers.get("Date") ?? "") || Date.now());
+  const ms = /^[\d.]+$/.test(header) ? Number(header) * 1_000 : parseHttpDate(header) - (parseHttpDate(headers.get("Date") ?? "") || Date.now());
   return ms > 0 ? Math.min(Math.ceil(ms), 86_400_000) : undefined;
+}
+
+/**
+ * The obsolete asctime format names no time zone, but is in GMT like the others.
+ * @param {string} text
+ */
+function parseHttpDate(text) {
+  return Date.parse(/:\d\d \d{4}$/.test(text) ? `${text} GMT` : text);
 }
 
 /**

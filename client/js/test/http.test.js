@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { HttpApi } from "../src/index.js";
+import { retryAfterMs } from "../src/time.js";
 import { sleep } from "../src/time.js";
 
 function withBrokenFirstRouter() {
@@ -101,4 +102,15 @@ test("refuses a subject that would address another user or path", async () => {
   for (const subject of [undefined, "", ".", ".."]) await assert.rejects(api.backEnd("shop").eraseUser(subject), TypeError);
   await assert.rejects(api.manage("news").remove(".."), TypeError);
   assert.deepEqual(requests, []);
+});
+
+test("Retry-After can have each of HTTP's date formats, in any time zone", (t) => {
+  const { TZ } = process.env;
+  t.after(() => (TZ === undefined ? delete process.env.TZ : (process.env.TZ = TZ)));
+  process.env.TZ = "America/New_York";
+  const at = (second) => [`Sun, 03 Jan 2027 08:49:${second} GMT`, `Sunday, 03-Jan-27 08:49:${second} GMT`, `Sun Jan  3 08:49:${second} 2027`];
+
+  const waits = at(40).flatMap((until) => at(10).map((now) => retryAfterMs(new Headers({ "Retry-After": until, Date: now }))));
+
+  assert.deepEqual(waits, Array(9).fill(30_000));
 });
