@@ -1,6 +1,7 @@
 package io.peerlink.integration.web;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
@@ -15,6 +16,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Compares the route table with the OpenAPI description in both directions. */
 final class OpenApiTest {
@@ -67,6 +70,38 @@ final class OpenApiTest {
                                         .has("requestBody"))
                         .as(route.operation())
                         .isEqualTo(route.rawBody() || !route.fields().isEmpty()));
+    }
+
+    @Test
+    void theOracleRefusesAnUnknownFieldAtEveryLevel() {
+        String post = "{'type':'gap','count':1,'cursor':'c','to':'bob'%s}".replace('\'', '"');
+        String message = ("{'id':'team/1','sender':'ann','content_type':'text/plain','sent_at':'2001-02-03T04:05:06Z',"
+                        + "'expires_at':'2001-02-03T04:05:06Z','reactions':[{'key':'a','count':1,'mine':true%s}]}")
+                .replace('\'', '"');
+
+        Map.of("WebhookPost", post, "Message", message).forEach((schema, json) -> {
+            OpenApi.checkSchema(schema, json.formatted(""));
+            assertThatThrownBy(() -> OpenApi.checkSchema(schema, json.formatted(",\"unknown\":1")))
+                    .isInstanceOf(AssertionError.class);
+        });
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"Item", "Signal"})
+    void aFlatSchemaHasTheFieldsOfEachAlternative(String name) {
+        JsonObject schemas = OpenApi.DOCUMENT.getAsJsonObject("components").getAsJsonObject("schemas");
+        List<String> fields = schemas.getAsJsonObject(name).getAsJsonArray("oneOf").asList().stream()
+                .map(JsonElement::getAsJsonObject)
+                .map(part -> part.has("$ref")
+                        ? schemas.getAsJsonObject(part.get("$ref").getAsString().replaceFirst(".*/", ""))
+                        : part)
+                .flatMap(part -> part.getAsJsonObject("properties").keySet().stream())
+                .toList();
+
+        assertThat(schemas.getAsJsonObject("Flat" + name)
+                        .getAsJsonObject("properties")
+                        .keySet())
+                .hasSameElementsAs(fields);
     }
 
     private static boolean hasSchemas(JsonObject body) {

@@ -28,7 +28,7 @@ public final class Answers {
     public static void record(Path distribution, Path file) throws IOException {
         List<Probe> probes = new ProbeGenerator(Files.readString(distribution.resolve("openapi.json"))).generate();
         List<Answer> answers;
-        try (Prober prober = new Prober()) {
+        try (Prober prober = new Prober((method, target, response) -> {})) {
             LocalCluster cluster = LocalCluster.prepare(
                             distribution, Files.createTempDirectory("peerlink-answers"), 1, prober.settings())
                     .withWeb();

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.peerlink.integration.compatibility.Baseline;
 import io.peerlink.integration.structure.Checkout;
+import io.peerlink.integration.support.web.OpenApi;
 import io.peerlink.testkit.internal.EmbeddedRouter;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -12,10 +13,11 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** An HTTP request that a release accepted stays accepted, unless the changelog gives a reason. */
+/** An HTTP request that a release accepted stays accepted, unless the changelog gives a reason. Each response matches its schema. */
 @Tag("extended")
 final class AnswersIT {
     @Test
@@ -56,10 +58,14 @@ final class AnswersIT {
     }
 
     private static List<Answer> ask(List<Probe> probes) throws IOException {
-        try (Prober prober = new Prober()) {
+        SoftAssertions schemas = new SoftAssertions();
+        try (Prober prober = new Prober(
+                (method, target, response) -> schemas.check(() -> OpenApi.check(method, target, response)))) {
             EmbeddedRouter router = EmbeddedRouter.start(prober.settings());
             try {
-                return prober.ask(router.webAddress().toString(), probes);
+                List<Answer> answers = prober.ask(router.webAddress().toString(), probes);
+                schemas.assertAll();
+                return answers;
             } finally {
                 router.close();
             }

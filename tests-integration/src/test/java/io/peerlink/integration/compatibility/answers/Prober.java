@@ -23,7 +23,10 @@ final class Prober implements AutoCloseable {
     private final HttpClient http =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
-    Prober() throws IOException {
+    private final Scene.Observer observer;
+
+    Prober(Scene.Observer observer) throws IOException {
+        this.observer = observer;
         webhooks.createContext("/", exchange -> {
             try (exchange) {
                 exchange.sendResponseHeaders(204, -1);
@@ -81,7 +84,7 @@ final class Prober implements AutoCloseable {
             if (scene == null
                     || !probe.method().equals("GET")
                     || !probe.operation().equals(previous)) {
-                scene = new Scene(http, url, origin(), issuer(lane), i, probe.operation());
+                scene = new Scene(http, observer, url, origin(), issuer(lane), i, probe.operation());
             }
             answers[i] = scene.answer(probe);
             previous = probe.operation();

@@ -4,6 +4,7 @@ import static io.peerlink.testing.Timeouts.PATIENCE;
 
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
+import io.peerlink.integration.support.web.WebResponse;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -56,6 +57,7 @@ final class Scene {
     private static final Pattern PLACEHOLDER = Pattern.compile("@([a-zA-Z]+)@");
 
     private final HttpClient http;
+    private final Observer observer;
     private final String base;
     private final String origin;
     private final String issuer;
@@ -64,9 +66,15 @@ final class Scene {
     private final Map<String, String> values = new HashMap<>();
     private final Map<String, String> tokens = new HashMap<>();
 
+    /** Sees every response that is not an event stream. */
+    interface Observer {
+        void responded(String method, String target, WebResponse response);
+    }
+
     /** @param origin the only origin that webhooks may have */
-    Scene(HttpClient http, String base, String origin, String issuer, int number, String operation) {
+    Scene(HttpClient http, Observer observer, String base, String origin, String issuer, int number, String operation) {
         this.http = http;
+        this.observer = observer;
         this.base = base;
         this.origin = origin;
         this.issuer = issuer;
@@ -271,9 +279,12 @@ final class Scene {
             try (InputStream content = response.body()) {
                 boolean endless =
                         response.headers().firstValue("Content-Type").orElse("").startsWith("text/event-stream");
-                return new Response(
-                        response.statusCode(),
-                        endless ? "" : new String(content.readAllBytes(), StandardCharsets.UTF_8));
+                if (endless) {
+                    return new Response(response.statusCode(), "");
+                }
+                String text = new String(content.readAllBytes(), StandardCharsets.UTF_8);
+                observer.responded(method, target, new WebResponse(response.statusCode(), response.headers(), text));
+                return new Response(response.statusCode(), text);
             }
         } catch (IOException e) {
             throw new UncheckedIOException(method + " " + target, e);

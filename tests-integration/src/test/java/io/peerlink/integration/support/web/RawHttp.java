@@ -1,6 +1,9 @@
 package io.peerlink.integration.support.web;
 
 import static io.peerlink.testing.Timeouts.PATIENCE;
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.mapping;
+import static java.util.stream.Collectors.toList;
 
 import io.peerlink.cli.local.LocalRouter;
 import java.io.IOException;
@@ -8,12 +11,17 @@ import java.io.InputStream;
 import java.net.Socket;
 import java.net.SocketException;
 import java.net.URI;
+import java.net.http.HttpHeaders;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** A TCP connection to a web port, for requests that no HTTP library would send. */
 public final class RawHttp implements AutoCloseable {
+    private static final Pattern API_REQUEST = Pattern.compile("([A-Z]+) (/v1/\\S*) ");
+
     private final Socket socket;
 
     public RawHttp(LocalRouter router) throws IOException {
@@ -22,11 +30,26 @@ public final class RawHttp implements AutoCloseable {
         socket.setSoTimeout((int) PATIENCE.toMillis());
     }
 
-    /** Sends one request on a new connection, and returns the response. Line feeds stand for CRLF. */
+    /** Sends one request on a new connection, and returns the response, checked against the OpenAPI description. Line feeds stand for CRLF. */
     public static String exchange(LocalRouter router, String request) throws IOException {
         try (RawHttp connection = new RawHttp(router)) {
-            return connection.write(request).readResponse();
+            String response = connection.write(request).readResponse();
+            Matcher line = API_REQUEST.matcher(request);
+            if (line.lookingAt() && !response.isEmpty()) {
+                OpenApi.check(line.group(1), line.group(2), parse(response));
+            }
+            return response;
         }
+    }
+
+    private static WebResponse parse(String response) {
+        String[] parts = response.split("\r\n\r\n", 2);
+        Map<String, List<String>> headers = parts[0].lines()
+                .skip(1)
+                .map(line -> line.split(":", 2))
+                .collect(groupingBy(pair -> pair[0], mapping(pair -> pair[1].strip(), toList())));
+        int status = Integer.parseInt(parts[0].split(" ", 3)[1]);
+        return new WebResponse(status, HttpHeaders.of(headers, (name, value) -> true), parts[1]);
     }
 
     /** Line feeds stand for CRLF, and other characters for their Latin-1 bytes. */

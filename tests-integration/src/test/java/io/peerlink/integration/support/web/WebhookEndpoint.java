@@ -20,7 +20,10 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
-/** A loopback server that records posts, and verifies them with the reference library of Standard Webhooks. */
+/**
+ * A loopback server that records posts, and verifies them with the reference library of Standard Webhooks. {@link #close} checks them against
+ * the OpenAPI description.
+ */
 public final class WebhookEndpoint implements AutoCloseable {
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final Map<String, Responder> responders = new ConcurrentHashMap<>();
@@ -119,5 +122,6 @@ public final class WebhookEndpoint implements AutoCloseable {
     public void close() {
         stop();
         threads.shutdownNow();
+        posts.values().stream().flatMap(List::stream).forEach(post -> OpenApi.checkSchema("WebhookPost", post.body()));
     }
 }
