@@ -5,8 +5,11 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io"
 	"net/http"
 	"os"
+	"slices"
+	"strings"
 	"time"
 
 	"acceptance/peerlink"
@@ -20,10 +23,26 @@ type peer struct {
 
 var api *peerlink.APIClient
 
+// A laterRouter plays a later version of the router: every object gains a field, and the scope "manage" has another name.
+type laterRouter struct{}
+
+func (laterRouter) RoundTrip(request *http.Request) (*http.Response, error) {
+	response, err := http.DefaultTransport.RoundTrip(request)
+	if err != nil {
+		return nil, err
+	}
+	defer response.Body.Close()
+	body, err := io.ReadAll(response.Body)
+	later := strings.NewReplacer(`{"`, `{"added_later":"x","`, `"manage"`, `"added_later"`).Replace(string(body))
+	changed := *response
+	changed.Body, changed.ContentLength = io.NopCloser(strings.NewReader(later)), int64(len(later))
+	return &changed, err
+}
+
 func main() {
 	config := peerlink.NewConfiguration()
 	config.Servers = peerlink.ServerConfigurations{{URL: os.Args[1]}}
-	config.HTTPClient = &http.Client{Timeout: time.Minute}
+	config.HTTPClient = &http.Client{Timeout: time.Minute, Transport: laterRouter{}}
 	api = peerlink.NewAPIClient(config)
 	alice, bob := register("alice"), register("bob")
 
@@ -40,6 +59,17 @@ func main() {
 
 	must(api.ChatAPI.Edit(alice.ctx, bob.name, 1).Body("corrected").Execute())
 	expect("the edited text", "corrected", must(api.ChatAPI.Message(bob.ctx, alice.name, 1).Execute()).GetText())
+
+	version := time.Now().UnixMilli()
+	stream(alice, "POST", bob.name+"/messages", "one", "open")
+	stream(alice, "PATCH", fmt.Sprintf("%s/messages/2?version=%d", bob.name, version), "one two", "done")
+	streamed := receive(bob)
+	expect("the streamed text", "one two", streamed.GetText())
+	expect("the streamed version", version, int64(streamed.GetVersion()))
+	confirm(bob, streamed.Cursor)
+
+	scopes := must(api.AccountAPI.Self(alice.ctx).Execute()).Scopes
+	expect("an unknown scope", true, slices.Contains(scopes, peerlink.SCOPE_UNKNOWN_DEFAULT_OPEN_API))
 
 	go answer(bob)
 	answered := must(api.RepliesAPI.Request(alice.ctx, bob.name).Body("ping").Ack(true).Execute())
@@ -70,6 +100,18 @@ func receive(reader peer) *peerlink.Received {
 func confirm(reader peer, cursor string) {
 	_, err := api.InboxAPI.Acknowledge(reader.ctx).AcknowledgeRequest(*peerlink.NewAcknowledgeRequest(cursor)).Execute()
 	check(err)
+}
+
+// Writes a part of a streamed message, as an SDK does. The generated client cannot set a content type.
+func stream(writer peer, method string, path string, text string, state string) {
+	request, err := http.NewRequest(method, os.Args[1]+"/v1/conversations/"+path, strings.NewReader(text))
+	check(err)
+	request.Header.Set("Authorization", fmt.Sprint("Bearer ", writer.ctx.Value(peerlink.ContextAccessToken)))
+	request.Header.Set("Content-Type", "text/plain; stream="+state)
+	response, err := http.DefaultClient.Do(request)
+	check(err)
+	check(response.Body.Close())
+	expect("the class of the status", 2, response.StatusCode/100)
 }
 
 func answer(service peer) {
