@@ -51,6 +51,19 @@ test("a lost response buys once, a failed load can be retried, and a logout clea
   await button(bob, "Bob, the seller").waitFor();
 });
 
+test("a second login cannot begin before the first has ended", async (t) => {
+  const page = await open(t, { url: process.env.MARKET_URL, expected, failOnWarnings: true });
+  const login = new Promise((resolve) => void page.route("**/api/login", resolve));
+  await click(page, "Alice, the buyer");
+  const held = await login;
+
+  assert.ok(await button(page, "Bob, the seller").isDisabled());
+
+  await held.continue();
+  await click(page, "Log out");
+  await eventually(() => button(page, "Bob, the seller").isEnabled(), true);
+});
+
 test("two users trade across a leader kill and an offline period", async (t) => {
   const alice = await logIn(t, "Alice, the buyer");
   const bob = await logIn(t, "Bob, the seller", { viewport: { width: 390, height: 760 } });

@@ -9,6 +9,8 @@ function App() {
   const [session, setSession] = useState<Session>();
   const [state, setState] = useState<State>();
   const [error, setError] = useState<Error>();
+  // A second login would replace the session, and leave the first user's chat open in it.
+  const [entering, setEntering] = useState(false);
 
   if (session && state !== "closed")
     return <Orders session={session} offline={state === "reconnecting"} />;
@@ -16,20 +18,28 @@ function App() {
   function enter(user: string) {
     setSession(undefined);
     setError(undefined);
-    logIn(user, { onState: setState, onError: setError }).then(
-      setSession,
-      setError,
-    );
+    setEntering(true);
+    void logIn(user, { onState: setState, onError: setError })
+      .then(setSession, setError)
+      .finally(() => setEntering(false));
   }
 
   return (
     <main className="login">
       <h1>Market</h1>
       <p>Open this page in two windows, and log in as both users.</p>
-      <button className="primary" onClick={() => enter("alice")}>
+      <button
+        className="primary"
+        disabled={entering}
+        onClick={() => enter("alice")}
+      >
         Alice, the buyer
       </button>
-      <button className="primary" onClick={() => enter("bob")}>
+      <button
+        className="primary"
+        disabled={entering}
+        onClick={() => enter("bob")}
+      >
         Bob, the seller
       </button>
       {error && <p role="alert">Logged out: {error.message}</p>}
