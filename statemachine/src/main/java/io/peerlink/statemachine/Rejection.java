@@ -203,7 +203,11 @@ public enum Rejection {
     /** An import names a group that does not share its history. */
     IMPORT_WITHOUT_SHARING(121),
     /** The sender of an imported message is neither the issuer's user nor its back end, or is erased. */
-    IMPORT_SENDER_UNKNOWN(122);
+    IMPORT_SENDER_UNKNOWN(122),
+    /** A send opens a stream in a queue, whose jobs take no edit. */
+    STREAM_TO_QUEUE(123),
+    /** A send opens a stream, but the router permits no edits. */
+    STREAM_WITHOUT_EDITS(124);
 
     private final int number;
 

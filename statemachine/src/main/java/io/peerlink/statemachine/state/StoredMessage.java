@@ -1,5 +1,7 @@
 package io.peerlink.statemachine.state;
 
+import com.google.protobuf.ByteString;
+
 /** One message and the run that holds it, which starts at the sequence {@code first}. */
 public record StoredMessage(long sequence, long first, StoredRun run) {
     public int offset() {
@@ -8,6 +10,14 @@ public record StoredMessage(long sequence, long first, StoredRun run) {
 
     public String sender() {
         return run.sender(offset());
+    }
+
+    public ByteString body() {
+        return run.bodiesFrom(offset()).get(0);
+    }
+
+    public String contentType() {
+        return run.contentType(offset());
     }
 
     public boolean isRetracted() {

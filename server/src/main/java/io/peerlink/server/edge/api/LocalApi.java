@@ -267,7 +267,7 @@ public final class LocalApi implements ClientApi, BackupApi {
         query(Operations.LIST_OWN_REACTIONS, ExportQueries::listReactions);
         command(
                 Operations.EDIT_MESSAGE,
-                (caller, request, call) -> request.getKeepContentType()
+                (caller, request, call) -> request.getKeepContentType() && !request.getAbortStream()
                         ? queries.run(
                                         caller.peer(),
                                         view -> KeptContentType.resolve(caller, view, request),

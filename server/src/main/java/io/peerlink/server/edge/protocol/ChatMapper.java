@@ -56,29 +56,34 @@ public final class ChatMapper {
     }
 
     public Command edit(Principal caller, EditMessageRequest request) {
-        require(!storageLow.getAsBoolean(), Rejection.STORAGE_LOW);
-        require(request.getBody().size() <= limits.bodyBytes(), Rejection.BODY_TOO_LARGE);
-        require(RequestMapper.isContentType(request.getContentType()), Rejection.BAD_CONTENT_TYPE);
         if (Long.compareUnsigned(request.getVersion(), VERSION_MAX) > 0) {
             throw new RouterException(
                     ErrorCode.BAD_REQUEST,
                     "the version must be below 2^53",
                     "count the edits, or use the time in milliseconds");
         }
+        ChatCommand.Edit.Builder edit =
+                request.getAbortStream() ? ChatCommand.Edit.newBuilder().setAbortStream(true) : replacement(request);
+        return build(command(caller, request.getConversation())
+                .setSequence(request.getSequence())
+                .setEdit(edit.setVersion(request.getVersion())));
+    }
+
+    private ChatCommand.Edit.Builder replacement(EditMessageRequest request) {
+        require(!storageLow.getAsBoolean(), Rejection.STORAGE_LOW);
+        require(request.getBody().size() <= limits.bodyBytes(), Rejection.BODY_TOO_LARGE);
+        require(RequestMapper.isContentType(request.getContentType()), Rejection.BAD_CONTENT_TYPE);
         if (limits.editWindow().isZero()) {
             throw new RouterException(
                     ErrorCode.NOT_EDITABLE,
                     "edits are disabled (limits.edit-window)",
                     "retract the message, and send a new one");
         }
-        return build(command(caller, request.getConversation())
-                .setSequence(request.getSequence())
-                .setEdit(ChatCommand.Edit.newBuilder()
-                        .setBody(request.getBody())
-                        .setContentType(request.getContentType())
-                        .setVersion(request.getVersion())
-                        .setWindowMs(limits.editWindow().toMillis())
-                        .setInboxBytesMax(limits.inboxBytes())));
+        return ChatCommand.Edit.newBuilder()
+                .setBody(request.getBody())
+                .setContentType(request.getContentType())
+                .setWindowMs(limits.editWindow().toMillis())
+                .setInboxBytesMax(limits.inboxBytes());
     }
 
     public Command react(Principal caller, SetReactionRequest request) {

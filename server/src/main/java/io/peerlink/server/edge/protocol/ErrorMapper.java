@@ -35,7 +35,8 @@ public final class ErrorMapper {
             case NOT_THE_SENDER, NOT_A_BACK_END, SCHEDULE_REVOKED, SCHEDULE_CANCELLED -> ErrorCode.NOT_PERMITTED;
             case ERASED -> ErrorCode.WRONG_KEY;
             case EDIT_BY_OTHER, CONFINED, INVITATION_NEEDED -> ErrorCode.NOT_PERMITTED;
-            case EDIT_OF_SEALED, EDIT_OF_IMPORTED, EDIT_TOO_LATE -> ErrorCode.NOT_EDITABLE;
+            case EDIT_OF_SEALED, EDIT_OF_IMPORTED, EDIT_TOO_LATE, STREAM_TO_QUEUE, STREAM_WITHOUT_EDITS ->
+                ErrorCode.NOT_EDITABLE;
             case EDIT_WINDOW_CLOSED, RETRACT_WINDOW_CLOSED -> ErrorCode.NOT_PERMITTED;
             case IMPORT_AFTER_MEMBER, IMPORT_WITHOUT_SHARING -> ErrorCode.NOT_IMPORTABLE;
             case EDIT_TOO_LARGE -> ErrorCode.BODY_TOO_LARGE;
@@ -174,6 +175,8 @@ public final class ErrorMapper {
             case NOT_EDITABLE -> "a job or a retracted message takes no edit or reaction";
             case EDIT_OF_SEALED -> "a sealed message cannot be edited, and an edit cannot be sealed";
             case EDIT_TOO_LATE -> "the time for editing this message has passed (limits.edit-window)";
+            case STREAM_TO_QUEUE -> "a job takes no edit, so it cannot be streamed (stream=open)";
+            case STREAM_WITHOUT_EDITS -> "edits are disabled (limits.edit-window), so a message cannot be streamed";
             case EDIT_BY_OTHER -> "only the sender can edit a message";
             case EDIT_TOO_LARGE -> "edits cannot enlarge the messages that were sent in one batch beyond 4 MiB";
             case TOO_MANY_REACTIONS -> "the message has too many different reactions (limit 20)";
@@ -288,6 +291,8 @@ public final class ErrorMapper {
                     EDIT_WINDOW_CLOSED,
                     EDIT_BY_OTHER,
                     EDIT_TOO_LARGE -> "send a new message";
+            case STREAM_TO_QUEUE, STREAM_WITHOUT_EDITS ->
+                "send the whole text as one message, without stream=open in its content type";
             case RETRACT_WINDOW_CLOSED ->
                 "ask the application's support; its back end can retract a message in a managed group";
             case REACTION_NOT_LISTED -> "use one of the reactions that the application offers";

@@ -21,6 +21,7 @@ import io.peerlink.server.edge.auth.Principal;
 import io.peerlink.statemachine.Conversations;
 import io.peerlink.statemachine.Formats;
 import io.peerlink.statemachine.Rejection;
+import io.peerlink.statemachine.StreamTypes;
 import io.peerlink.text.BodyCharset;
 import java.util.List;
 import java.util.Optional;
@@ -184,6 +185,8 @@ public final class RequestMapper {
                 .setMetadata(fault.isEmpty() ? MetadataMapper.encode(send) : ByteString.EMPTY);
         if (send.hasSchedule()) {
             attributes.setSchedule(ScheduleMapper.command(send, limits, clock));
+        } else if (fault.isEmpty() && StreamTypes.isOpen(send.getContentType())) {
+            attributes.setStreamWindowMs(limits.editWindow().toMillis());
         }
         SendMessage template = attributes.build();
         byte[] head = send.toBuilder().clearBodies().build().toByteArray();

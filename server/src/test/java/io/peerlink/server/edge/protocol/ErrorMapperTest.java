@@ -26,6 +26,7 @@ final class ErrorMapperTest {
                         .replaceFirst("^SCHEDULE_(REVOKED|CANCELLED)$", "NOT_PERMITTED")
                         .replace("SCHEDULE_BYTES_FULL", "TOO_MANY_SCHEDULES")
                         .replaceFirst("^EDIT_(OF_SEALED|OF_IMPORTED|TOO_LATE)$", "NOT_EDITABLE")
+                        .replaceFirst("^STREAM_(TO_QUEUE|WITHOUT_EDITS)$", "NOT_EDITABLE")
                         .replaceFirst("^(EDIT|RETRACT)_WINDOW_CLOSED$", "NOT_PERMITTED")
                         .replace("REACTION_NOT_LISTED", "BAD_REQUEST")
                         .replaceFirst("^IMPORT_(AFTER_MEMBER|WITHOUT_SHARING)$", "NOT_IMPORTABLE")

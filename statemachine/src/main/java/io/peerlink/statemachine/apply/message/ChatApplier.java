@@ -9,6 +9,7 @@ import io.peerlink.statemachine.Effect;
 import io.peerlink.statemachine.Formats;
 import io.peerlink.statemachine.Outcome;
 import io.peerlink.statemachine.Rejection;
+import io.peerlink.statemachine.StreamTypes;
 import io.peerlink.statemachine.apply.shared.Callers;
 import io.peerlink.statemachine.state.EditCharges;
 import io.peerlink.statemachine.state.EntryState;
@@ -25,11 +26,13 @@ import io.peerlink.statemachine.state.UndeliveredRanges;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Applies edits, reactions and mutes. None of them creates an inbox entry or changes a recipient's state. */
 public final class ChatApplier {
     private static final String SEALED = "application/peerlink-e2ee";
+    private static final int CONTENT_TYPE_LENGTH_MAX = 127;
     private static final int CLEAR_BATCH_SIZE = 500;
 
     private final EntryState state;
@@ -83,12 +86,63 @@ public final class ChatApplier {
     }
 
     private Outcome edit(StoredMessage message, ChatCommand.Edit edit) {
-        Rejection refusal = message.sender().equals(peer) ? refusal(message) : Rejection.EDIT_BY_OTHER;
+        if (!message.sender().equals(peer)) {
+            return new Outcome.Refused(Rejection.EDIT_BY_OTHER);
+        }
+        if (edit.getAbortStream()) {
+            return endStream(
+                    message,
+                    edit,
+                    StreamTypes.withState(message.contentType(), StreamTypes.ABORTED)
+                            .orElse(""));
+        }
+        Outcome outcome = replaceContent(message, edit);
+        return outcome instanceof Outcome.Refused && onlyEndsStream(message, edit)
+                ? endStream(message, edit, edit.getContentType())
+                : outcome;
+    }
+
+    /** Returns true if the edit changes nothing except that it ends an open stream, or repeats such an edit. */
+    private boolean onlyEndsStream(StoredMessage message, ChatCommand.Edit edit) {
+        String stored = message.contentType();
+        return state.entry().reached(Formats.VERSION_0_7)
+                && (StreamTypes.isOpen(stored) || stored.equals(edit.getContentType()))
+                && Stream.of(StreamTypes.DONE, StreamTypes.ABORTED)
+                        .flatMap(end -> StreamTypes.withState(stored, end).stream())
+                        .anyMatch(edit.getContentType()::equals)
+                && message.body().equals(edit.getBody());
+    }
+
+    /** The end of a stream carries no text, so it needs no permission to send, no open window and no allowance. */
+    private Outcome endStream(StoredMessage message, ChatCommand.Edit edit, String contentType) {
+        if (takesNoChange(message)) {
+            return new Outcome.Refused(Rejection.NOT_EDITABLE);
+        }
+        if (message.isImported()) {
+            return new Outcome.Refused(Rejection.EDIT_OF_IMPORTED);
+        }
+        if (edit.getVersion() != 0 && edit.getVersion() <= message.version()) {
+            return ignored(message);
+        }
+        if (!StreamTypes.isOpen(message.contentType())) {
+            return withSameBody(message);
+        }
+        if (contentType.length() > CONTENT_TYPE_LENGTH_MAX) {
+            return new Outcome.Refused(Rejection.BAD_CONTENT_TYPE);
+        }
+        StoredRun.Content content = new StoredRun.Content(
+                message.body(), contentType, state.clockMs(), Math.max(edit.getVersion(), message.version()));
+        return state.messages().of(conversation).edit(state.transaction(), message, content)
+                ? edited(message, content)
+                : new Outcome.Refused(Rejection.EDIT_TOO_LARGE);
+    }
+
+    private Outcome replaceContent(StoredMessage message, ChatCommand.Edit edit) {
+        Rejection refusal = refusal(message);
         if (refusal != null) {
             return new Outcome.Refused(refusal);
         }
-        StoredRun run = message.run();
-        String contentType = run.contentType(message.offset());
+        String contentType = message.contentType();
         if (contentType.equals(SEALED) || edit.getContentType().equals(SEALED)) {
             return new Outcome.Refused(Rejection.EDIT_OF_SEALED);
         }
@@ -97,11 +151,11 @@ public final class ChatApplier {
         }
         long version = state.entry().reached(Formats.VERSION_0_6) ? edit.getVersion() : 0;
         if (version != 0 && version <= message.version()) {
-            return new Outcome.MessageChanged(conversation, message.editedAtMs(), message.version(), true);
+            return ignored(message);
         }
-        boolean sameBody = contentType.equals(edit.getContentType())
-                && run.bodiesFrom(message.offset()).get(0).equals(edit.getBody());
-        Rejection late = windowRefusal(run, edit);
+        boolean sameBody =
+                contentType.equals(edit.getContentType()) && message.body().equals(edit.getBody());
+        Rejection late = windowRefusal(message.run(), edit);
         // A new version of the same body is stored, so that it stops older edits. After the window, none can follow.
         if (sameBody && (version == 0 || late != null)) {
             return withSameBody(message);
@@ -112,16 +166,27 @@ public final class ChatApplier {
         if (state.userRules().allowance(peer) == 0) {
             return throttled();
         }
+        // Readers take the time of an open stream's last edit as its writer's sign of life.
+        boolean keepsTime =
+                sameBody && !(state.entry().reached(Formats.VERSION_0_7) && StreamTypes.isOpen(contentType));
         StoredRun.Content content = new StoredRun.Content(
                 edit.getBody(),
                 edit.getContentType(),
-                sameBody ? message.editedAtMs() : state.clockMs(),
+                keepsTime ? message.editedAtMs() : state.clockMs(),
                 Math.max(version, message.version()));
         refusal = replaceBody(message, edit, content);
         if (refusal != null) {
             return new Outcome.Refused(refusal);
         }
         state.userRules().charge(peer, 1);
+        return edited(message, content);
+    }
+
+    private Outcome ignored(StoredMessage message) {
+        return new Outcome.MessageChanged(conversation, message.editedAtMs(), message.version(), true);
+    }
+
+    private Outcome edited(StoredMessage message, StoredRun.Content content) {
         new Revisions(state, conversation).changed(message.sequence(), UnaryOperator.identity());
         return new Outcome.MessageChanged(conversation, content.editedAtMs(), content.version(), false);
     }
@@ -135,8 +200,7 @@ public final class ChatApplier {
 
     /** Replaces the body, and charges its growth to the inbox in which the message is pending. Returns null, or why nothing changed. */
     private @Nullable Rejection replaceBody(StoredMessage message, ChatCommand.Edit edit, StoredRun.Content content) {
-        long growth = (long) edit.getBody().size()
-                - message.run().bodiesFrom(message.offset()).get(0).size();
+        long growth = (long) edit.getBody().size() - message.body().size();
         OpenInbox inbox = chargedInbox(message.sequence());
         InboxAdmission admission = inbox != null && growth > 0 ? InboxAdmission.ofEdit(state, inbox, peer, edit) : null;
         Rejection full = admission == null ? null : admission.refusal();
@@ -246,9 +310,13 @@ public final class ChatApplier {
         return new Outcome.MessageChanged(conversation, message.editedAtMs(), message.version(), false);
     }
 
+    private boolean takesNoChange(StoredMessage message) {
+        return message.isRetracted() || state.queues().find(conversation) != null;
+    }
+
     /** Edits and reactions carry text, so a peer that may not send must not reach others with them. */
     private @Nullable Rejection refusal(StoredMessage message) {
-        if (message.isRetracted() || state.queues().find(conversation) != null) {
+        if (takesNoChange(message)) {
             return Rejection.NOT_EDITABLE;
         }
         Optional<String> other = Conversations.otherSide(conversation, peer);

@@ -104,6 +104,10 @@ public final class SendMessageApplier {
             routes.computeIfAbsent(sender, any -> new TreeMap<>()).put(request.getTo(), route);
         }
         lastRoute = route;
+        Rejection uneditable = streamRefusal(route, request);
+        if (uneditable != null) {
+            return new RequestResult.Refused(uneditable);
+        }
         if (route.hidesRecipients()) {
             // Receipts would name the members.
             request = requested.toBuilder().setNoReceipts(true).build();
@@ -156,6 +160,20 @@ public final class SendMessageApplier {
                     state.transaction(), route.to(), sender, new Interval(sequence, conversation.lastSequence()));
         }
         return new RequestResult.Sent(conversation.conversation(), sequence, state.clockMs(), route.recipients());
+    }
+
+    /** Refuses the first chunk of a stream if no edit could follow, because a recipient would act on that part. */
+    private @Nullable Rejection streamRefusal(Route route, SendMessage request) {
+        if (!request.hasStreamWindowMs() || !state.entry().reached(Formats.VERSION_0_7)) {
+            return null;
+        }
+        if (route.queue() != null) {
+            return Rejection.STREAM_TO_QUEUE;
+        }
+        if (request.getStreamWindowMs() == 0) {
+            return Rejection.STREAM_WITHOUT_EDITS;
+        }
+        return state.userRules().mayEdit(route.sender(), state.clockMs()) ? null : Rejection.EDIT_WINDOW_CLOSED;
     }
 
     @Nullable Rejection fanOutRefusal() {

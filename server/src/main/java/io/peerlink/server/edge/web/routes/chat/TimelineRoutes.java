@@ -34,7 +34,7 @@ public final class TimelineRoutes {
                         .withQuery("before", "after", "states", "limit", "idempotency_key"),
                 Route.of("GET" + MESSAGES + "/{n}", TimelineRoutes::message).withQuery("states"),
                 Route.of("PATCH" + MESSAGES + "/{n}", TimelineRoutes::edit)
-                        .withQuery("version")
+                        .withQuery("version", "abort_stream")
                         .withRawBody(),
                 Route.of("PUT" + MESSAGES + "/{n}/reactions/{key}", exchange -> react(exchange, false)),
                 Route.of("DELETE" + MESSAGES + "/{n}/reactions/{key}", TimelineRoutes::unreact)
@@ -105,6 +105,7 @@ public final class TimelineRoutes {
                 .setContentType(declared.orElse(fallback))
                 .setKeepContentType(declared.isEmpty())
                 .setVersion(exchange.query().number("version").orElse(0L))
+                .setAbortStream(exchange.query().flag("abort_stream"))
                 .build();
         return exchange.callIdempotent(Operations.EDIT_MESSAGE, () -> request)
                 .thenApply(edited -> Reply.ok(Json.object(
