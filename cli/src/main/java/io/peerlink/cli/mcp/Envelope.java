@@ -7,6 +7,7 @@ import io.peerlink.client.Job;
 import io.peerlink.client.MessageId;
 import io.peerlink.client.Reaction;
 import io.peerlink.text.BodyCharset;
+import io.peerlink.text.StreamParameter;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -89,6 +90,15 @@ record Envelope(
                 false,
                 Optional.empty(),
                 List.of());
+    }
+
+    /** Returns true if the message is streamed, and was still growing when this copy was read. */
+    boolean isOpen() {
+        return StreamParameter.of(contentType).equals(Optional.of("open"));
+    }
+
+    boolean isAborted() {
+        return StreamParameter.of(contentType).equals(Optional.of("aborted"));
     }
 
     private static Optional<String> text(String contentType, byte[] body, Encryption encryption) {

@@ -37,7 +37,7 @@ record HistoryTools(PeerLinkClient client, MessageLookup lookup, MessageViews vi
                                 .optional()),
                 Tool.query(
                         "read_more",
-                        "Return more of a message or job whose text was truncated.",
+                        "Return more of a message or job whose text was truncated, or the current text of an unfinished message.",
                         this::readMore,
                         id,
                         Parameter.integer(

@@ -13,15 +13,14 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 final class MessageViewsTest {
-    @Test
-    void showsTheEditTimeAndMarksReactionKeysAsUntrusted() {
+    private static Map<String, Object> view(String contentType) {
         Envelope message = new Envelope(
                 new MessageId("team", 1),
                 "ann",
                 Optional.empty(),
                 Instant.EPOCH,
                 Optional.empty(),
-                OutgoingMessage.TEXT,
+                contentType,
                 Map.of(),
                 Encryption.NONE,
                 2,
@@ -30,8 +29,24 @@ final class MessageViewsTest {
                 false,
                 Optional.of(Instant.EPOCH),
                 List.of(new Reaction("+1", 2, true)));
+        return new MessageViews(100).view(message).toMap();
+    }
 
-        assertThat(new MessageViews(100).view(message).toMap())
+    @Test
+    void saysThatAStreamedTextIsUnfinished() {
+        assertThat(view("text/plain; stream=\"open\"").get("unfinished"))
+                .asString()
+                .contains("read_more");
+        assertThat(view("text/plain; stream=aborted").get("unfinished"))
+                .asString()
+                .contains("missing");
+        assertThat(view("text/plain; stream=done")).doesNotContainKey("unfinished");
+        assertThat(view("text/plain; x=\"; stream=open; \"")).doesNotContainKey("unfinished");
+    }
+
+    @Test
+    void showsTheEditTimeAndMarksReactionKeysAsUntrusted() {
+        assertThat(view(OutgoingMessage.TEXT))
                 .containsEntry("edited_at", "1970-01-01T00:00:00Z")
                 .containsEntry("reactions", List.of(Map.of("untrusted_key", "+1", "count", 2, "mine", true)));
     }

@@ -38,6 +38,12 @@ final class McpIT {
         assertThat(run("process.test.js")).contains("exits when its input closes");
     }
 
+    @Test
+    @Tag("extended")
+    void anAgentWaitsForTheEndOfAStream() throws Exception {
+        assertThat(run("streams.test.js")).contains("a streamed message is unfinished");
+    }
+
     private String run(String file) throws Exception {
         return NodeTests.run(
                 "mcp/" + file,
