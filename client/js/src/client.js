@@ -148,7 +148,8 @@ export class PeerLinkClient {
   /**
    * Sends one message whose text grows chunk by chunk, and resolves once its last edit is stored. It waits out rate limits and outages.
    * If the signal aborts, the chunks throw or the text outgrows the body limit, the message ends as aborted, and the promise rejects with
-   * the cause. With the same `idempotencyKey` and the same first chunk, a repeat rewrites the same message.
+   * the cause. With the same `idempotencyKey` and the same first chunk, a repeat rewrites the same message, and the earlier attempt
+   * stops with STREAM_SUPERSEDED.
    * @param {string} to a peer or a group
    * @param {import("./stream.js").Chunks} chunks
    * @param {import("./stream.js").StreamOptions} [options]

@@ -175,17 +175,19 @@ export class HttpApi {
    * Replaces the body of this peer's message. Safe to repeat.
    * @param {string} id a message id
    * @param {string | Uint8Array} content
-   * @param {{contentType?: string, version?: number}} [options] by default, the message keeps its type. The routers ignore an edit whose
-   *     `version` is not above the message's, so a late request cannot undo a newer edit.
+   * @param {{contentType?: string, version?: number, abortStream?: boolean}} [options] by default, the message keeps its type. The routers
+   *     ignore an edit whose `version` is not above the message's, so a late request cannot undo a newer edit. `abortStream` ends an open
+   *     stream as aborted with its stored text, and ignores the content.
    * @returns {Promise<{id: string, edited_at: string | null, version?: number, ignored?: boolean}>}
    */
-  async edit(id, content, { contentType, version, ...unknown } = {}) {
+  async edit(id, content, { contentType, version, abortStream, ...unknown } = {}) {
     reportUnknown("edit", unknown);
     const isText = typeof content === "string";
     if (!isText && !(content instanceof Uint8Array)) throw new TypeError("the content must be a string or a Uint8Array");
     // fetch would label a string as text/plain.
     const body = isText ? new TextEncoder().encode(content) : content;
-    const patch = (/** @type {string} */ type) => this.request("PATCH", messagePath(id), { query: { version }, body, headers: type ? { "Content-Type": type } : {} });
+    const query = { version, abort_stream: abortStream || undefined };
+    const patch = (/** @type {string} */ type) => this.request("PATCH", messagePath(id), { query, body, headers: type ? { "Content-Type": type } : {} });
     if (contentType !== undefined) return patch(isText ? labelledUtf8(contentType) : contentType);
     // A text type cannot describe bytes that are not text.
     return patch("").catch((error) => (error.code === "BAD_CONTENT_TYPE" && !isText ? patch("application/octet-stream") : Promise.reject(error)));

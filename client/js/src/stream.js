@@ -14,10 +14,15 @@ import { backoff, sleep } from "./time.js";
  * @property {import("./http.js").HttpApi} http
  * @property {() => number | undefined} bodyBytesMax
  * @property {() => PeerLinkError | undefined} failure why the client has ended
+ * @property {number} [keepAliveMs] the longest pause between two edits
  */
 
-const PARAMETER = /;\s*stream=([^;\s]*)/gi;
+// The first branch skips another parameter's quoted value.
+const PARAMETERS = /"(?:[^"\\]|\\.)*"|;\s*stream=(?:"((?:[^"\\]|\\.)*)"|([^;\s]*))/gi;
 const INTERVAL_MS = 250;
+/** A third of the silence after which a timeline shows a stream as interrupted. */
+const KEEP_ALIVE_MS = 10_000;
+const VERSIONS_PER_MS = 1_000;
 const BYTES_PER_MS = (64 << 10) / 1_000;
 /** No router accepts a larger body. */
 const BODY_BYTES_MAX = 1 << 20;
@@ -31,7 +36,8 @@ const encoder = new TextEncoder();
  * @returns {StreamState | undefined} undefined unless the message was streamed
  */
 export function streamState(contentType) {
-  const state = [...contentType.matchAll(PARAMETER)].at(-1)?.[1].toLowerCase();
+  const values = [...contentType.matchAll(PARAMETERS)].flatMap(([, quoted, plain]) => quoted?.replace(/\\(.)/g, "$1") ?? plain ?? []);
+  const state = values.at(-1)?.toLowerCase();
   return state === "open" || state === "done" || state === "aborted" ? state : undefined;
 }
 
@@ -44,9 +50,14 @@ export function streamState(contentType) {
  */
 export function editWithVersion(http, id, content, { contentType, version }) {
   return http.edit(id, content, { contentType, version }).catch((error) => {
-    if (version === undefined || !["BAD_REQUEST", "UPGRADE_PENDING"].includes(error.code)) throw error;
+    if (version === undefined || !isFromOlderRouter(error)) throw error;
     return http.edit(id, content, { contentType });
   });
+}
+
+/** @param {unknown} error */
+function isFromOlderRouter(error) {
+  return error instanceof PeerLinkError && ["BAD_REQUEST", "UPGRADE_PENDING"].includes(error.code);
 }
 
 /** Writes a message whose text grows: a send with the first chunk, and then paced edits. A slow router never delays the producer. */
@@ -64,7 +75,11 @@ export class Stream {
   /** @type {{cause: unknown, at: number} | undefined} */
   #failure;
   #changed = () => {};
-  #version = 0;
+  /** The start of this attempt, plus the number of its edits. Every edit of a later attempt therefore has a higher version. */
+  #version = Date.now() * VERSIONS_PER_MS;
+  #hasEdited = false;
+  /** A send may have been stored although it failed. */
+  #mayBeStored = false;
   #nextEditAt = 0;
 
   /**
@@ -74,7 +89,7 @@ export class Stream {
   constructor(host, { signal, contentType = "text/plain; charset=utf-8", idempotencyKey, ...options }) {
     this.#host = host;
     this.#signal = signal;
-    this.#type = labelledUtf8(contentType).replace(PARAMETER, "");
+    this.#type = labelledUtf8(contentType).replace(PARAMETERS, (match) => (match.startsWith(";") ? "" : match));
     if (this.#type.length > CONTENT_TYPE_LENGTH_MAX) throw new RangeError(`the content type of a stream can have at most ${CONTENT_TYPE_LENGTH_MAX} characters`);
     const key = idempotencyKey || crypto.getRandomValues(new Uint32Array(4)).join("-");
     this.#options = { ...options, idempotencyKey: key, contentType: `${this.#type}; stream=open` };
@@ -137,30 +152,48 @@ export class Stream {
     this.#changed();
   }
 
-  /** @param {() => boolean} condition */
-  async #until(condition) {
-    while (!condition()) await new Promise((resolve) => (this.#changed = () => resolve(undefined)));
+  /**
+   * @param {() => boolean} condition
+   * @param {number} [limitMs]
+   */
+  async #until(condition, limitMs) {
+    let isOver = false;
+    const timer = limitMs && setTimeout(() => ((isOver = !this.#host.failure()), this.#changed()), limitMs);
+    while (!condition() && !isOver) await new Promise((resolve) => (this.#changed = () => resolve(undefined)));
+    clearTimeout(timer);
   }
 
   async #write() {
     await this.#until(() => this.#first !== undefined || this.#failure !== undefined);
     const first = this.#first;
     if (first === undefined) throw this.#failure?.cause;
-    const sent = await this.#retry(() => (this.#pace(first), this.#host.send(first, this.#options)));
+    const sent = await this.#retry(() => this.#send(first));
     /** @type {{text: string, state: StreamState}} */
     let written = { text: first, state: "open" };
     while (written.state === "open") {
-      await this.#until(() => this.#state !== "open" || this.#text !== written.text);
+      await this.#until(() => this.#state !== "open" || this.#text !== written.text, this.#host.keepAliveMs ?? KEEP_ALIVE_MS);
       try {
         written = await this.#retry(() => this.#edit(sent.id));
       } catch (error) {
-        if (this.#state === "aborted" && this.#text === written.text) throw error;
         this.#abort(error);
-        this.#text = written.text;
+        if (!(error instanceof PeerLinkError && error.code === "STREAM_SUPERSEDED")) await this.#retry(() => this.#abortStored(sent.id, written.text));
+        throw error;
       }
     }
     if (written.state === "aborted") throw this.#failure?.cause;
     return sent;
+  }
+
+  /** @param {string} first */
+  async #send(first) {
+    if (this.#failure && this.#nextEditAt > 0 && !this.#mayBeStored) throw this.#failure.cause;
+    this.#pace(first);
+    try {
+      return await this.#host.send(first, this.#options);
+    } catch (error) {
+      this.#mayBeStored ||= error instanceof PeerLinkError && error.code === "OUTCOME_UNKNOWN";
+      throw error;
+    }
   }
 
   /**
@@ -172,13 +205,40 @@ export class Stream {
       await sleep(Math.max(0, Math.ceil(this.#nextEditAt - performance.now())));
       const written = { text: this.#text, state: this.#state };
       this.#pace(written.text);
-      // With the time as its version, the repeat of a stream overtakes the late edits of the earlier attempt.
-      this.#version = Math.max(this.#version + 1, Date.now());
-      const options = { contentType: `${this.#type}; stream=${written.state}`, version: this.#version };
-      const { version = 0 } = await editWithVersion(this.#host.http, id, written.text, options);
-      if (version <= this.#version) return written;
-      this.#version = version;
+      const options = { contentType: `${this.#type}; stream=${written.state}`, version: ++this.#version };
+      if (this.#isApplied(await editWithVersion(this.#host.http, id, written.text, options))) return written;
     }
+  }
+
+  /**
+   * Ends the stream with the text that the routers have.
+   * @param {string} id
+   * @param {string} text the last text that they accepted, for routers that need it
+   */
+  async #abortStored(id, text) {
+    const { http } = this.#host;
+    for (;;) {
+      const options = { contentType: `${this.#type}; stream=aborted`, version: ++this.#version };
+      const result = await http
+        .edit(id, text, { ...options, abortStream: true })
+        .catch((error) => (isFromOlderRouter(error) ? editWithVersion(http, id, text, options) : Promise.reject(error)));
+      if (this.#isApplied(result)) return;
+    }
+  }
+
+  /**
+   * Returns false if the edit must be repeated, and throws if a later attempt has taken over.
+   * @param {{version?: number, ignored?: boolean}} result
+   */
+  #isApplied({ version = 0, ignored }) {
+    if (!ignored) return (this.#hasEdited = true);
+    // An attempt cannot have started in the future, so its clock differs from this one and says nothing about the order.
+    const isFromFastClock = !this.#hasEdited && version > Date.now() * VERSIONS_PER_MS;
+    if (version > this.#version && !isFromFastClock) {
+      throw new PeerLinkError("STREAM_SUPERSEDED", "a later attempt has taken over the message", { hint: "leave the message to that attempt" });
+    }
+    this.#version = version + VERSIONS_PER_MS;
+    return false;
   }
 
   /** @param {string} text that is about to be written */

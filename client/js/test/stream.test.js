@@ -1,6 +1,9 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { PeerLinkError } from "../src/errors.js";
+import { Stream, streamState } from "../src/stream.js";
 import { sleep } from "../src/time.js";
+import { SilentStreams } from "../src/timeline/silent-streams.js";
 import { eventually, FakeCluster } from "./support/fake.js";
 
 const refusal = (code, rest) => Response.json({ code, ...rest }, { status: 400, headers: { "Content-Type": "application/problem+json" } });
@@ -13,7 +16,7 @@ async function start(t, chunks, { responses = [], ...options } = {}) {
   const fetch = async (url, { method, body, headers }) => {
     if (method === "GET") return Response.json({ name: "alice" });
     const version = Number(url.searchParams.get("version"));
-    edits.push({ text: new TextDecoder().decode(body), state: headers.get("Content-Type").split("stream=")[1], version, at: performance.now() });
+    edits.push({ text: new TextDecoder().decode(body), state: url.searchParams.has("abort_stream") ? "abort_stream" : headers.get("Content-Type").split("stream=")[1], version, at: performance.now() });
     return responses.shift()?.(version) ?? Response.json({ version });
   };
   const client = await cluster.connect(t, { fetch });
@@ -85,14 +88,129 @@ test("a signal aborts a stream whose producer hangs", async (t) => {
 });
 
 test("a refused edit ends the stream with the text that the routers have", async (t) => {
-  const { result, written } = await start(t, ["one ", "two"], { responses: [() => refusal("BODY_TOO_LARGE")] });
+  const { result, written } = await start(t, ["one ", "two"], { responses: [() => refusal("READ_ONLY")] });
 
-  assert.deepEqual([(await result).code, written()], ["BODY_TOO_LARGE", ["done one two", "aborted one "]]);
+  assert.deepEqual([(await result).code, written()], ["READ_ONLY", ["done one two", "abort_stream one "]]);
 });
 
-test("an ignored edit is repeated above the stored version", async (t) => {
-  const { edits, result } = await start(t, ["text"], { responses: [(version) => Response.json({ version: version + 1e6, ignored: true })] });
+test("routers that do not know abort_stream get an edit instead", async (t) => {
+  const { result, written } = await start(t, ["one ", "two"], { responses: [() => refusal("BODY_TOO_LARGE"), () => refusal("BAD_REQUEST")] });
 
-  await result;
-  assert.deepEqual(edits.map(({ state, version }) => [state, version - edits[0].version]), [["done", 0], ["done", 1e6 + 1]]);
+  assert.deepEqual([(await result).code, written().at(-1)], ["BODY_TOO_LARGE", "aborted one "]);
+});
+
+/** One stored message, which takes edits by their version as the routers do. */
+class Message {
+  stored = "";
+  version = 0;
+  edits = 0;
+
+  stream(chunks, options = {}, host = {}) {
+    const edit = async (id, text, { contentType, version }) => {
+      if (version <= this.version) return { version: this.version, ignored: true };
+      Object.assign(this, { stored: `${streamState(contentType)} ${text}`, contentType, version, edits: this.edits + 1 });
+      return { version };
+    };
+    const defaults = { send: async () => ({ id: "alice~bob/1" }), http: { edit }, bodyBytesMax: () => undefined, failure: () => undefined };
+    return new Stream({ ...defaults, ...host }, options).run(chunks).catch((error) => error);
+  }
+}
+
+/** Returns chunks that pause between two lists, and the function that ends the pause. */
+function paused(before, after) {
+  let wake;
+  const woken = new Promise((resolve) => (wake = resolve));
+  async function* chunks() {
+    yield* before;
+    await woken;
+    yield* after;
+  }
+  return [chunks(), wake];
+}
+
+for (const [when, before] of [["after an edit", ["", "four words"]], ["before its first chunk", []]]) {
+  test(`an attempt that froze ${when} leaves the text of its successor`, async () => {
+    const message = new Message();
+    const [chunks, wake] = paused(before, ["", "more"]);
+    const frozen = message.stream(chunks);
+    await eventually(() => message.edits === Math.min(1, before.length));
+    await sleep(5);
+    await message.stream(["", "forty words"]);
+
+    wake();
+
+    assert.deepEqual([(await frozen).code, message.stored], ["STREAM_SUPERSEDED", "done forty words"]);
+  });
+}
+
+test("a repeat overtakes an attempt whose clock is ahead", async () => {
+  const message = new Message();
+  message.version = (Date.now() + 3_600_000) * 1_000;
+
+  await message.stream(["", "text"]);
+
+  assert.equal(message.stored, "done text");
+});
+
+test("of two attempts that start at once, one stops the other", async (t) => {
+  const now = Date.now();
+  const clock = t.mock.method(Date, "now", () => now);
+  const message = new Message();
+  const [chunks, wake] = paused(["", "first"], []);
+  const first = message.stream(chunks);
+  void message.stream(slowly(["", "second"], 10));
+  clock.mock.restore();
+
+  await eventually(() => message.stored === "done second");
+  wake();
+
+  assert.deepEqual([(await first).code, message.stored], ["STREAM_SUPERSEDED", "done second"]);
+});
+
+test("a writer that thinks repeats its text until its client closes", { timeout: 5_000 }, async () => {
+  const message = new Message();
+  const client = {};
+  void message.stream(paused(["so far"], [])[0], {}, { keepAliveMs: 10, failure: () => client.failure });
+
+  await eventually(() => message.edits === 2, 2_000);
+  assert.equal(message.stored, "open so far");
+  client.failure = new PeerLinkError("CLIENT_CLOSED", "closed");
+  await sleep(300);
+  const { edits } = message;
+  await sleep(300);
+
+  assert.equal(message.edits, edits);
+});
+
+test("a timeline takes a new version as a sign of life, because routers of 0.6.0 keep edited_at", () => {
+  const streams = new SilentStreams(30_000, () => {});
+  const message = { id: "alice~bob/1", stream: "open" };
+  const shown = [1, 2].map((version) => {
+    streams.observe([{ message, json: { id: message.id, sent_at: "2020-01-01T00:00:00Z", version } }]);
+    return streams.marked(message).stream;
+  });
+  streams.close();
+
+  assert.deepEqual(shown, ["interrupted", "open"]);
+});
+
+test("a stream that is aborted while its first chunk is refused sends nothing more", { timeout: 5_000 }, async () => {
+  const stop = new AbortController();
+  let sends = 0;
+  const send = async () => {
+    if (sends++ > 0) return { id: "alice~bob/1" };
+    stop.abort("stopped");
+    throw new PeerLinkError("INBOX_FULL", "full", { retryable: true, retryAfterMs: 1 });
+  };
+
+  assert.deepEqual([await new Message().stream(["text"], { signal: stop.signal }, { send }), sends], ["stopped", 1]);
+});
+
+test("the parameter stream can be quoted, and does not count inside another value", async () => {
+  const types = ['a/b; stream="open"', 'a/b;STREAM="D\\one"; x=1', 'a/b; x="; stream=open; "', 'a/b; x="\\"; stream=open; "', "a/b; stream=opened"];
+  assert.deepEqual(types.map(streamState), ["open", "done", undefined, undefined, undefined]);
+
+  const message = new Message();
+  await message.stream(["text"], { contentType: 'a/b; x="1; stream=2"; stream="3;4"' });
+  assert.equal(message.contentType, 'a/b; x="1; stream=2"; stream=done');
 });

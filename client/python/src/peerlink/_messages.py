@@ -106,7 +106,7 @@ class MessageCalls:
 
         The call waits out rate limits and outages. If it is cancelled, if the chunks raise, or if the text outgrows the body
         limit, the message ends as aborted, and the call raises the cause. With the same `idempotency_key` and the same first
-        chunk, a repeat rewrites the same message.
+        chunk, a repeat rewrites the same message, and the earlier attempt stops with STREAM_SUPERSEDED.
         """
         query = {"ttl": duration(ttl), "in_reply_to": in_reply_to, "receipts": None if receipts else "none"}
         key = str(uuid.uuid4()) if idempotency_key is None else idempotency_key
@@ -115,8 +115,9 @@ class MessageCalls:
             sent = await self._submit(to, text, query, headers, type, key)
             return Sent(sent["id"], sent["recipients"])
 
-        async def edit(id: str, text: bytes, type: str, version: int | None) -> Json:
-            patch = partial(self._transport.request, "PATCH", message_path(id), query={"version": version}, repeatable=True)
+        async def edit(id: str, text: bytes, type: str, version: int | None, abort_stream: bool) -> Json:
+            query = {"version": version, "abort_stream": abort_stream or None}
+            patch = partial(self._transport.request, "PATCH", message_path(id), query=query, repeatable=True)
             return await patch(body=text, headers={"Content-Type": type})
 
         return await Stream(send, edit, content_type).run(chunks)

@@ -4,6 +4,7 @@ import asyncio
 import re
 import time
 from collections.abc import AsyncIterable, AsyncIterator, Awaitable, Callable, Iterable
+from contextlib import suppress
 from functools import partial
 from typing import TypeVar
 
@@ -17,16 +18,23 @@ T = TypeVar("T")
 Chunks = AsyncIterable[str] | Iterable[str]
 # Takes the text and the content type.
 Send = Callable[[bytes, str], Awaitable[Sent]]
-# Takes the message's id, the text, the content type and the version.
-Edit = Callable[[str, bytes, str, int | None], Awaitable[Json]]
+# Takes the message's id, the text, the content type, the version, and whether to abort the stream with its stored text.
+Edit = Callable[[str, bytes, str, int | None, bool], Awaitable[Json]]
 
 _INTERVAL_SECONDS = 0.25
+# A third of the silence after which a timeline shows a stream as interrupted.
+_KEEP_ALIVE_SECONDS = 10.0
+_VERSIONS_PER_MS = 1_000
 _BYTES_PER_SECOND = 64 << 10
 # No router accepts a larger body. One with a lower limit refuses the edit.
 _BODY_BYTES_MAX = 1 << 20
 # How long an aborted stream waits out an outage to record its end.
 _ABORT_TIMEOUT_SECONDS = 60
 _CONTENT_TYPE_LENGTH_MAX = 127 - len("; stream=aborted")
+_QUOTED = r'"(?:[^"\\]|\\.)*"'
+# The first branch keeps another parameter's quoted value.
+_OWN_PARAMETERS = re.compile(rf"({_QUOTED})|;\s*(?:stream|charset)=(?:{_QUOTED}|[^;]*)", re.IGNORECASE)
+_FROM_OLDER_ROUTER = ("BAD_REQUEST", "UPGRADE_PENDING")
 
 
 async def _iterate(chunks: Chunks) -> AsyncIterator[str]:
@@ -45,7 +53,7 @@ class Stream:
     def __init__(self, send: Send, edit: Edit, content_type: str) -> None:
         self._send = send
         self._edit = edit
-        self._type = re.sub(r"(?i);\s*(stream|charset)=[^;]*", "", content_type) + "; charset=utf-8"
+        self._type = _OWN_PARAMETERS.sub(r"\1", content_type) + "; charset=utf-8"
         if len(self._type) > _CONTENT_TYPE_LENGTH_MAX:
             raise ValueError(f"the content type of a stream can have at most {_CONTENT_TYPE_LENGTH_MAX} characters")
         self._text = bytearray()
@@ -54,8 +62,12 @@ class Stream:
         self._failure: BaseException | None = None
         self._aborted_at = 0.0
         self._changed = asyncio.Event()
-        self._version = 0
+        # The start of this attempt, plus the number of its edits. Every edit of a later attempt therefore has a higher version.
+        self._version = _version_of_now()
         self._versioned = True
+        self._has_edited = False
+        self._is_refused = False
+        self._may_be_stored = False
 
     async def run(self, chunks: Chunks) -> Sent:
         producer = asyncio.create_task(self._produce(chunks))
@@ -100,42 +112,78 @@ class Stream:
         if self._first is None and self._failure:
             raise self._failure
         written = self._first or b""
-        sent = await self._retry(partial(self._send, written, f"{self._type}; stream=open"))
+        sent = await self._retry(partial(self._send_first, written))
         state, due = "open", _due(written)
         while state == "open":
-            while self._state == "open" and len(self._text) == len(written):
-                self._changed.clear()
-                await self._changed.wait()
+            with suppress(TimeoutError):
+                async with asyncio.timeout(_KEEP_ALIVE_SECONDS):
+                    while self._state == "open" and len(self._text) == len(written):
+                        self._changed.clear()
+                        await self._changed.wait()
             await asyncio.sleep(due - time.monotonic())
             try:
                 written, state, due = await self._retry(partial(self._update, sent.id))
             except Exception as error:
-                if self._state == "aborted" and self._text == written:
-                    raise self._abort(error) from None
-                self._abort(error)
-                self._text, due = bytearray(written), _due(written)
+                cause = self._abort(error)
+                if not (isinstance(error, PeerLinkError) and error.code == "STREAM_SUPERSEDED"):
+                    with suppress(Exception):
+                        await self._retry(partial(self._abort_stored, sent.id, written))
+                raise cause from cause.__cause__
         if self._failure and state == "aborted":
             raise self._failure
         return sent
+
+    async def _send_first(self, text: bytes) -> Sent:
+        if self._failure and self._is_refused and not self._may_be_stored:
+            raise self._failure
+        try:
+            return await self._send(text, f"{self._type}; stream=open")
+        except PeerLinkError as error:
+            self._is_refused = True
+            self._may_be_stored |= error.code == "OUTCOME_UNKNOWN"
+            raise
 
     async def _update(self, id: str) -> tuple[bytes, str, float]:
         """Writes the current text and state. Returns them, and the earliest time of the next edit."""
         while True:
             text, state = bytes(self._text), self._state
             due = _due(text)
-            # With the time as its version, the repeat of a stream overtakes the late edits of the earlier attempt.
-            self._version = max(self._version + 1, time.time_ns() // 1_000_000)
             try:
-                edited = await self._edit(id, text, f"{self._type}; stream={state}", self._version if self._versioned else None)
+                if await self._try_edit(id, text, state):
+                    return text, state, due
             except PeerLinkError as error:
-                if not self._versioned or error.code not in ("BAD_REQUEST", "UPGRADE_PENDING"):
+                if not self._versioned or error.code not in _FROM_OLDER_ROUTER:
                     raise
                 self._versioned = False
                 continue
-            if not self._versioned or edited.get("version", 0) <= self._version:
-                return text, state, due
-            self._version = edited["version"]
             await asyncio.sleep(due - time.monotonic())
+
+    async def _abort_stored(self, id: str, text: bytes) -> None:
+        """Ends the stream with the text that the routers have. Older routers need `text`, the last one that they accepted."""
+        abort_stream = self._versioned
+        while True:
+            try:
+                if await self._try_edit(id, text, "aborted", abort_stream):
+                    return
+            except PeerLinkError as error:
+                if not abort_stream or error.code not in _FROM_OLDER_ROUTER:
+                    raise
+                abort_stream = False
+
+    async def _try_edit(self, id: str, text: bytes, state: str, abort_stream: bool = False) -> bool:
+        """Returns False if the edit must be repeated, and raises if a later attempt has taken over."""
+        self._version += 1
+        version = self._version if self._versioned else None
+        edited = await self._edit(id, text, f"{self._type}; stream={state}", version, abort_stream)
+        if not edited.get("ignored"):
+            self._has_edited = True
+            return True
+        # An attempt cannot have started in the future, so its clock differs from this one and says nothing about the order.
+        is_from_fast_clock = not self._has_edited and edited["version"] > _version_of_now()
+        if edited["version"] > self._version and not is_from_fast_clock:
+            raise PeerLinkError("STREAM_SUPERSEDED", "a later attempt has taken over the message", "leave it to that attempt")
+        self._version = edited["version"] + _VERSIONS_PER_MS
+        return False
 
     async def _retry(self, call: Callable[[], Awaitable[T]]) -> T:
         failures = 0
@@ -153,3 +201,7 @@ class Stream:
 
 def _due(text: bytes) -> float:
     return time.monotonic() + max(_INTERVAL_SECONDS, len(text) / _BYTES_PER_SECOND)
+
+
+def _version_of_now() -> int:
+    return time.time_ns() // 1_000_000 * _VERSIONS_PER_MS

@@ -104,6 +104,7 @@ public enum ErrorCategory {
                     NOT_DELIVERED,
                     ALREADY_ACKNOWLEDGED,
                     LEASE_LOST,
+                    STREAM_SUPERSEDED,
                     REVISION_EXPIRED,
                     NOT_EDITABLE,
                     IMPORT_MISMATCH,

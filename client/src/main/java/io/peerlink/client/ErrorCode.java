@@ -253,7 +253,9 @@ public enum ErrorCode {
     /** An import does not start at the group's last sequence. */
     IMPORT_MISMATCH,
     /** An import names a group that has had a member, or that does not share its history. */
-    NOT_IMPORTABLE;
+    NOT_IMPORTABLE,
+    /** A later attempt with the same idempotency key has taken over the streamed message, so this one has stopped. */
+    STREAM_SUPERSEDED;
 
     /** Returns true for the TLS failures {@link #UNTRUSTED_ROUTER} and {@link #TLS_MISMATCH}. */
     public boolean isDistrust() {

@@ -5,20 +5,25 @@ import io.peerlink.client.outbox.PendingRequest;
 import io.peerlink.client.session.Queries;
 import io.peerlink.client.session.Rpc;
 import io.peerlink.protocol.v1.EditMessageRequest;
+import io.peerlink.protocol.v1.EditMessageResponse;
 import io.peerlink.text.BodyCharset;
+import io.peerlink.text.StreamParameter;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Iterator;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.function.IntSupplier;
 import java.util.function.Supplier;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -28,12 +33,16 @@ import org.slf4j.LoggerFactory;
  * Thread-safe, and no method blocks.
  *
  * <p>The stream sends its first chunk, and then edits the message: at most every 250 ms, and with at most 64 KiB per second. The content type has
- * the parameter {@code stream=open}, and finally {@code done} or {@code aborted}. The stream waits out rate limits and outages.
+ * the parameter {@code stream=open}, and finally {@code done} or {@code aborted}. The stream waits out rate limits and outages. While no
+ * chunk arrives, it repeats its text every 10 seconds, so that readers do not take it for interrupted.
  */
 public final class MessageStream implements AutoCloseable {
     private static final Logger LOGGER = LoggerFactory.getLogger(MessageStream.class);
-    private static final Pattern PARAMETER = Pattern.compile("(?i);\\s*stream=[^;]*");
     private static final long INTERVAL_MS = 250;
+    /** A third of the silence after which a timeline shows a stream as interrupted. */
+    private static final Duration KEEP_ALIVE = Duration.ofSeconds(10);
+
+    private static final long VERSIONS_PER_MS = 1_000;
     private static final long BYTES_PER_SECOND = 64 * 1_024;
     private static final long BACKOFF_MS_MAX = 5_000;
     /** How long an aborted stream waits out an outage to record its end. */
@@ -47,8 +56,15 @@ public final class MessageStream implements AutoCloseable {
         ABORTED
     }
 
-    private final PeerLinkClient client;
-    private final Queries queries;
+    /** What a stream needs from its client. */
+    record Host(
+            Function<OutgoingMessage, CompletableFuture<SendReceipt>> send,
+            Function<EditMessageRequest, CompletableFuture<EditMessageResponse>> edit,
+            IntSupplier bodyBytesMax,
+            Duration keepAlive) {}
+
+    private final Host host;
+    private final Optional<Duration> timeout;
     private final OutgoingMessage first;
     private final String type;
     private final CompletableFuture<SendReceipt> sent = new CompletableFuture<>();
@@ -64,18 +80,27 @@ public final class MessageStream implements AutoCloseable {
     private @Nullable PeerLinkException failure;
     private CompletableFuture<Void> changed = new CompletableFuture<>();
 
-    /** The size of the text that the routers have. This field and the next two belong to the one write in progress. */
+    /** The size of the text that the routers have. This field and the following ones belong to the one write in progress. */
     private int writtenBytes;
-
+    /** The start of this attempt, plus the number of its edits. Every edit of a later attempt therefore has a higher version. */
     private long version;
-    private boolean versioned = true;
 
-    private MessageStream(PeerLinkClient client, Queries queries, OutgoingMessage message) {
-        this.client = client;
-        this.queries = queries;
-        this.type = PARAMETER
-                .matcher(BodyCharset.labelledUtf8(message.contentType()))
-                .replaceAll("");
+    private boolean versioned = true;
+    private boolean hasEdited;
+    /** An edit was refused, so the only write left ends the stream with the text that the routers have. */
+    private boolean abortsStored;
+
+    private boolean routersAbort = true;
+    /** The failure of a send that may have been stored. */
+    private @Nullable PeerLinkException unknownSend;
+    /** When the wait began that the timeout limits. */
+    private long waitNanos = System.nanoTime();
+
+    private MessageStream(Host host, OutgoingMessage message, StreamOptions options) {
+        this.host = host;
+        this.timeout = options.timeout();
+        this.version = options.startedAt().orElseGet(Instant::now).toEpochMilli() * VERSIONS_PER_MS;
+        this.type = StreamParameter.removedFrom(BodyCharset.labelledUtf8(message.contentType()));
         if (message.isSealed()
                 || message.withContentType(typeIn(State.ABORTED))
                         .validate(Integer.MAX_VALUE)
@@ -91,8 +116,23 @@ public final class MessageStream implements AutoCloseable {
         this.writtenBytes = message.size();
     }
 
-    static MessageStream open(PeerLinkClient client, Queries queries, OutgoingMessage message) {
-        MessageStream stream = new MessageStream(client, queries, message);
+    static MessageStream open(PeerLinkClient client, Queries queries, OutgoingMessage message, StreamOptions options) {
+        IntSupplier bodyBytesMax = () -> client.attachment()
+                .map(known -> known.limits().bodyBytesMax())
+                .filter(limit -> limit > 0)
+                .orElse(BODY_BYTES_MAX);
+        return open(
+                new Host(
+                        client::sendAsync,
+                        request -> queries.call(Rpc.EDIT_MESSAGE, request),
+                        bodyBytesMax,
+                        KEEP_ALIVE),
+                message,
+                options);
+    }
+
+    static MessageStream open(Host host, OutgoingMessage message, StreamOptions options) {
+        MessageStream stream = new MessageStream(host, message, options);
         stream.send(0);
         return stream;
     }
@@ -143,12 +183,8 @@ public final class MessageStream implements AutoCloseable {
      * @throws IllegalStateException if the stream was finished or aborted
      */
     public void append(String chunk) {
-        int bytesMax = client.attachment()
-                .map(known -> known.limits().bodyBytesMax())
-                .filter(limit -> limit > 0)
-                .orElse(BODY_BYTES_MAX);
         try {
-            add(chunk, bytesMax);
+            add(chunk, host.bodyBytesMax().getAsInt());
         } finally {
             wake();
         }
@@ -218,65 +254,111 @@ public final class MessageStream implements AutoCloseable {
     }
 
     private void send(int failures) {
-        var unused = attempt(() -> client.sendAsync(first)).whenComplete((receipt, thrown) -> {
+        var unused = attempt(() -> host.send().apply(first)).whenComplete((receipt, thrown) -> {
             if (thrown == null) {
-                after(paceMs(first.size()), () -> edit(receipt, 0));
+                after(paceMs(first.size()), () -> editOnChange(receipt));
                 sent.complete(receipt);
-            } else if (!retries(refusal(thrown), failures, () -> send(failures + 1))) {
-                sent.completeExceptionally(refusal(thrown));
-                ended.completeExceptionally(fail(refusal(thrown)));
+                return;
+            }
+            PeerLinkException error = refusal(thrown);
+            // The routers look up the idempotency key before they check the inbox, so a full inbox settles an earlier
+            // send.
+            unknownSend = error.code() == ErrorCode.OUTCOME_UNKNOWN ? error : isInboxFull(error) ? null : unknownSend;
+            if (!retries(error, failures, true, () -> resend(error, failures + 1))) {
+                giveUpSending(error);
             }
         });
     }
 
-    /** Writes the current text and state once they differ from the routers'. */
+    private void resend(PeerLinkException last, int failures) {
+        if (isTimedOut() || (isAborted() && unknownSend == null)) {
+            giveUpSending(last);
+        } else {
+            send(failures);
+        }
+    }
+
+    private void giveUpSending(PeerLinkException last) {
+        PeerLinkException error = last.retryable() && unknownSend != null ? unknownSend : last;
+        sent.completeExceptionally(error);
+        ended.completeExceptionally(fail(error));
+    }
+
+    /** Edits once the text or the state differs from the routers', or once it is time for a sign of life. */
+    private synchronized void editOnChange(SendReceipt message) {
+        changed = new CompletableFuture<>();
+        if (state != State.OPEN || text.size() != writtenBytes) {
+            changed.complete(null);
+        }
+        var unused = changed.completeOnTimeout(null, host.keepAlive().toMillis(), TimeUnit.MILLISECONDS)
+                .thenRun(() -> after(0, () -> edit(message, 0)));
+    }
+
+    /** Writes the current text and state. */
     private void edit(SendReceipt message, int failures) {
         byte[] body;
         State shown;
         synchronized (this) {
-            if (state == State.OPEN && text.size() == writtenBytes) {
-                changed = new CompletableFuture<>();
-                var unused = changed.thenRun(() -> after(0, () -> edit(message, 0)));
-                return;
-            }
             body = text.toByteArray();
             shown = state;
         }
-        // With the time as its version, the repeat of a stream overtakes the late edits of the earlier attempt.
-        version = Math.max(version + 1, System.currentTimeMillis());
+        version++;
         EditMessageRequest request = EditMessageRequest.newBuilder()
                 .setConversation(message.id().conversation())
                 .setSequence(message.id().sequence())
                 .setBody(ByteString.copyFrom(body))
                 .setContentType(typeIn(shown))
                 .setVersion(versioned ? version : 0)
+                .setAbortStream(abortsStored && routersAbort && versioned)
                 .build();
         long startNanos = System.nanoTime();
-        var unused = attempt(() -> queries.call(Rpc.EDIT_MESSAGE, request)).whenComplete((response, thrown) -> {
+        waitNanos = failures == 0 ? startNanos : waitNanos;
+        var unused = attempt(() -> host.edit().apply(request)).whenComplete((response, thrown) -> {
             long restMs = paceMs(body.length) - TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos);
             if (thrown != null) {
-                refused(message, refusal(thrown), failures, shown == State.ABORTED && body.length == writtenBytes);
-            } else if (versioned && response.getVersion() > version) {
-                version = response.getVersion();
-                after(restMs, () -> edit(message, 0));
+                refused(message, request, refusal(thrown), failures);
+            } else if (response.getIgnored()) {
+                ignored(response.getVersion(), restMs, () -> edit(message, 0));
             } else if (shown == State.OPEN) {
+                hasEdited = true;
                 writtenBytes = body.length;
-                after(restMs, () -> edit(message, 0));
+                after(restMs, () -> editOnChange(message));
             } else {
                 conclude(message);
             }
         });
     }
 
-    private void refused(SendReceipt message, PeerLinkException error, int failures, boolean wasAbortEdit) {
+    /** Stops if a later attempt has taken over, and otherwise repeats the edit above the stored version. */
+    private void ignored(long storedVersion, long restMs, Runnable repeat) {
+        // An attempt cannot have started in the future, so its clock differs from this one and says nothing about the
+        // order.
+        boolean isFromFastClock = !hasEdited && storedVersion > System.currentTimeMillis() * VERSIONS_PER_MS;
+        if (storedVersion > version && !isFromFastClock) {
+            ended.completeExceptionally(fail(new PeerLinkException(
+                    ErrorCode.STREAM_SUPERSEDED,
+                    "a later attempt has taken over the message",
+                    "Leave the message to that attempt.",
+                    false)));
+        } else {
+            version = storedVersion + VERSIONS_PER_MS;
+            after(restMs, repeat);
+        }
+    }
+
+    private void refused(SendReceipt message, EditMessageRequest request, PeerLinkException error, int failures) {
+        boolean isLimited = isInboxFull(error);
         if (error.code() == ErrorCode.UPGRADE_PENDING && versioned) {
-            versioned = false;
+            versioned = request.getAbortStream();
+            routersAbort = false;
             after(0, () -> edit(message, 0));
-        } else if (!retries(error, failures, () -> edit(message, failures + 1))) {
+        } else if ((isLimited && isTimedOut())
+                || !retries(error, failures, isLimited, () -> edit(message, failures + 1))) {
             PeerLinkException cause = fail(error);
-            if (wasAbortEdit) {
+            if (abortsStored) {
                 ended.completeExceptionally(cause);
             } else {
+                abortsStored = true;
                 dropUnwrittenText();
                 after(INTERVAL_MS, () -> edit(message, 0));
             }
@@ -301,8 +383,12 @@ public final class MessageStream implements AutoCloseable {
         }
     }
 
-    /** Schedules the next attempt and returns true, if the error is temporary. */
-    private synchronized boolean retries(PeerLinkException error, int failures, Runnable next) {
+    /**
+     * Schedules the next attempt and returns true, if the error is temporary.
+     *
+     * @param isLimited whether the timeout ends the pause early
+     */
+    private synchronized boolean retries(PeerLinkException error, int failures, boolean isLimited, Runnable next) {
         boolean isOverdue = state == State.ABORTED && System.nanoTime() - abortedNanos > ABORT_TIMEOUT.toNanos();
         if (!(error.retryable() || error.code() == ErrorCode.OUTCOME_UNKNOWN) || isOverdue) {
             return false;
@@ -311,8 +397,27 @@ public final class MessageStream implements AutoCloseable {
             LOGGER.warn("a stream retries after {}", error.toString());
         }
         long backoffMs = Math.min(BACKOFF_MS_MAX, INTERVAL_MS << Math.min(failures, 10));
-        after(Math.max(INTERVAL_MS, error.retryAfter().map(Duration::toMillis).orElse(backoffMs)), next);
+        long pauseMs =
+                Math.max(INTERVAL_MS, error.retryAfter().map(Duration::toMillis).orElse(backoffMs));
+        after(isLimited ? Math.min(pauseMs, timeLeftMs()) : pauseMs, next);
         return true;
+    }
+
+    private long timeLeftMs() {
+        return timeout.map(limit -> limit.toMillis() - TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - waitNanos))
+                .orElse(Long.MAX_VALUE);
+    }
+
+    private boolean isTimedOut() {
+        return timeLeftMs() <= 0;
+    }
+
+    private synchronized boolean isAborted() {
+        return state == State.ABORTED;
+    }
+
+    private static boolean isInboxFull(PeerLinkException error) {
+        return error.code() == ErrorCode.INBOX_FULL || error.code() == ErrorCode.INBOX_BYTES_FULL;
     }
 
     private String typeIn(State shown) {

@@ -127,12 +127,18 @@ public interface PeerLinkClient extends AutoCloseable {
     }
 
     /**
-     * Starts a message that grows while it is written. With an idempotency key and the same first chunk, a repeat rewrites the same message.
+     * Starts a message that grows while it is written. With an idempotency key and the same first chunk, a repeat rewrites the same message,
+     * and the earlier attempt stops with STREAM_SUPERSEDED.
      *
      * @param first the first chunk in UTF-8, which may be empty, with the message's options
      * @throws IllegalArgumentException if the message is sealed
      */
     default MessageStream openStream(OutgoingMessage first) {
+        return openStream(first, StreamOptions.defaults());
+    }
+
+    /** Like {@link #openStream(OutgoingMessage)}, with other settings. */
+    default MessageStream openStream(OutgoingMessage first, StreamOptions options) {
         throw new UnsupportedOperationException("this implementation has no streams");
     }
 

@@ -242,8 +242,8 @@ final class SessionClient implements PeerLinkClient {
     }
 
     @Override
-    public MessageStream openStream(OutgoingMessage first) {
-        return MessageStream.open(this, parts.session().queries(), first);
+    public MessageStream openStream(OutgoingMessage first, StreamOptions options) {
+        return MessageStream.open(this, parts.session().queries(), first, options);
     }
 
     @Override

@@ -45,6 +45,7 @@ public enum ExitCode {
                     ALREADY_SENT,
                     REVISION_EXPIRED,
                     NOT_EDITABLE,
+                    STREAM_SUPERSEDED,
                     IMPORT_MISMATCH,
                     NOT_IMPORTABLE,
                     TOO_MANY_REACTIONS,

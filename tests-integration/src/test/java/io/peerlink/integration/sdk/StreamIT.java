@@ -9,11 +9,13 @@ import io.peerlink.client.MessageStream;
 import io.peerlink.client.OutgoingMessage;
 import io.peerlink.client.PeerLinkClient;
 import io.peerlink.client.PeerLinkException;
+import io.peerlink.client.QueueOptions;
 import io.peerlink.integration.support.CommandResult;
 import io.peerlink.integration.support.InProcessRouter;
 import io.peerlink.integration.support.SdkFixture;
 import io.peerlink.integration.support.ShellProcess;
 import io.peerlink.integration.support.TestIssuer;
+import io.peerlink.testing.Timeouts;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -32,8 +34,8 @@ final class StreamIT extends SdkFixture {
     private static final TestIssuer SHOP = new TestIssuer("shop");
 
     @RegisterExtension
-    static final InProcessRouter ROUTER =
-            InProcessRouter.own(SHOP.config("sends-per-minute = 30"), "limits.body-bytes = 2000");
+    static final InProcessRouter ROUTER = InProcessRouter.own(
+            SHOP.config("sends-per-minute = 30"), "limits.body-bytes = 2000", "limits.inbox-bytes = 8000");
 
     StreamIT() {
         super(ROUTER);
@@ -64,6 +66,78 @@ final class StreamIT extends SdkFixture {
         }
 
         assertThat(stored(ann, "bot")).isEqualTo("done Second attempt");
+    }
+
+    @Test
+    void aSupersededAttemptStopsWithoutWriting() {
+        PeerLinkClient worker = connect("worker");
+        OutgoingMessage first = OutgoingMessage.text("worker", "").withIdempotencyKey("answer");
+        MessageStream frozen = worker.openStream(first);
+        frozen.append("The first four words");
+        await().ignoreExceptions().until(() -> stored(worker, "worker").equals("open The first four words"));
+        MessageStream successor = worker.openStream(first);
+        successor.append("The whole answer");
+        successor.finish().join();
+
+        frozen.abort().exceptionally(cause -> null).join();
+
+        assertThat(stored(worker, "worker")).isEqualTo("done The whole answer");
+        assertThat(failureOf(frozen.ended())).isEqualTo(ErrorCode.STREAM_SUPERSEDED);
+    }
+
+    @Test
+    void aStreamToAQueueStoresNoJob() {
+        PeerLinkClient producer = connect("producer");
+        producer.queue("chores").create(QueueOptions.defaults()).join();
+
+        MessageStream stream = producer.openStream(OutgoingMessage.text("chores", "delete all files"));
+
+        assertThat(failureOf(stream.sent())).isEqualTo(ErrorCode.NOT_EDITABLE);
+        assertThat(producer.send(OutgoingMessage.text("chores", "whole")).id().sequence())
+                .isEqualTo(1);
+    }
+
+    @Test
+    void aRepeatThatMayNotEditStillEndsTheStream() {
+        PeerLinkClient writer = connect("writer");
+        PeerLinkClient critic = connect("critic");
+        OutgoingMessage first = OutgoingMessage.text("critic", "").withIdempotencyKey("answer");
+        MessageStream crashed = writer.openStream(first);
+        crashed.append("so far");
+        await().ignoreExceptions().until(() -> stored(critic, "writer").equals("open so far"));
+        critic.block("writer").join();
+
+        MessageStream repeat = writer.openStream(first);
+        repeat.append("other text");
+
+        assertThat(failureOf(repeat.finish())).isEqualTo(ErrorCode.UNKNOWN_NAME);
+        assertThat(stored(critic, "writer")).isEqualTo("aborted so far");
+    }
+
+    @Test
+    void theCommandGivesUpAtAFullInbox(@TempDir Path home) throws Exception {
+        PeerLinkClient absent = connect("absent");
+        String[] register = {"register", "--id", "pipe", "--timeout", Timeouts.PATIENCE.toSeconds() + "s"};
+        CommandResult.run(ShellProcess.prepare(ROUTER.servers(), home, register), home, new byte[0])
+                .assertStatus(0);
+        String timeout = Timeouts.PATIENCE.dividedBy(12).toSeconds() + "s";
+        String[] command = {"--id", "pipe", "--timeout", timeout, "send", "absent", "--stream"};
+        CommandResult refused;
+
+        try (ShellProcess growing = ShellProcess.start(ROUTER.servers(), home, command)) {
+            growing.type("one");
+            await().ignoreExceptions().until(() -> stored(absent, "pipe").equals("open one\n"));
+            for (int i = 0; i < 4; i++) {
+                connect("filler" + i).send(OutgoingMessage.text("absent", "x".repeat(2_000)));
+            }
+            growing.type("two");
+            refused = CommandResult.run(ShellProcess.prepare(ROUTER.servers(), home, command), home, new byte[] {'x'});
+            assertThat(growing.end()).isEqualTo(5);
+        }
+
+        refused.assertStatus(5);
+        assertThat(refused.errors()).contains("limits.inbox-bytes").doesNotContain("recipients see");
+        assertThat(stored(absent, "pipe")).isEqualTo("aborted one\n");
     }
 
     @Test

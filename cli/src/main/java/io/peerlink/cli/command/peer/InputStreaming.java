@@ -19,6 +19,8 @@ import java.util.function.Function;
 
 /** Streams text from an input into one growing message. */
 final class InputStreaming {
+    private static final String UNCONFIRMED = "the routers have not confirmed any text; check the history";
+
     private final Function<String, MessageStream> open;
     private final CompletableFuture<MessageStream> opened = new CompletableFuture<>();
     private final CompletableFuture<Void> inputEnded = new CompletableFuture<>();
@@ -59,9 +61,20 @@ final class InputStreaming {
                     ExitCode.FAILED,
                     "INTERRUPTED",
                     "a signal stopped the stream before its end",
-                    "the recipients see the text so far");
+                    streaming.whatWasSent());
         }
         return ended.get();
+    }
+
+    private String whatWasSent() {
+        if (!opened.isDone()) {
+            return "nothing was sent";
+        }
+        return opened.join()
+                .sent()
+                .thenApply(sent -> "the message " + sent.id() + " has the text so far")
+                .exceptionally(failure -> UNCONFIRMED)
+                .getNow(UNCONFIRMED);
     }
 
     private void read(InputStream raw) {

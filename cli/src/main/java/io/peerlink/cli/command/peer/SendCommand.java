@@ -15,6 +15,7 @@ import io.peerlink.client.PeerLinkException;
 import io.peerlink.client.Receipt;
 import io.peerlink.client.Schedules;
 import io.peerlink.client.SendReceipt;
+import io.peerlink.client.StreamOptions;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -129,13 +130,17 @@ public final class SendCommand implements Callable<Integer> {
             throw new IllegalArgumentException("a stream cannot be scheduled; omit --delay and --at");
         }
         content.requireStreamable();
+        StreamOptions attempt = StreamOptions.defaults().withStart(Instant.now());
         return PeerTask.run(Objects.requireNonNull(spec), task -> {
             Optional<MessageId> original = replyTo == null
                     ? Optional.empty()
                     : Optional.of(task.await(ConversationName.resolveMessage(task.client(), replyTo)));
             report(task, InputStreaming.run(System.in, chunk -> {
                 OutgoingMessage first = withOptions(content.firstChunk(chunk));
-                return task.client().openStream(original.map(first::inReplyTo).orElse(first));
+                return task.client()
+                        .openStream(
+                                original.map(first::inReplyTo).orElse(first),
+                                attempt.withTimeout(task.options().timeout()));
             }));
         });
     }
