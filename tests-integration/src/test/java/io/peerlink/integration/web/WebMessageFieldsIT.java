@@ -68,10 +68,11 @@ final class WebMessageFieldsIT {
     void aJobInEachState() {
         WebClient cyd = ROUTER.web().register("cyd");
         cyd.post("/v1/queues", "{'name':'work'}").expect(201);
+        String[] headers = {"PeerLink-Header-Kind", "note", "Content-Type", "text/markdown"};
         String to = "work?order_key=k&in_reply_to=work/9";
-        cyd.send(to + "&delay=1h", "later", HEADERS);
-        cyd.send(to, "first", HEADERS).expect(201);
-        cyd.send(to, "second", HEADERS).expect(201);
+        cyd.send(to + "&delay=1h", "later", headers);
+        cyd.send(to, "first", headers).expect(201);
+        cyd.send(to, "second", headers).expect(201);
 
         assertThat(cyd.get("/v1/conversations/work/scheduled").body()).contains("\"order_key\":\"k\"");
         WebResponse lease = cyd.post("/v1/queues/work/leases", "").expect(200);
