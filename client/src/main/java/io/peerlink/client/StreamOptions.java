@@ -21,8 +21,8 @@ public final class StreamOptions {
     }
 
     /**
-     * Returns a copy for an attempt that started before its first chunk was known. Of two attempts with one idempotency key, the one that
-     * started later supersedes the other.
+     * Returns a copy for an attempt that started before its first chunk was known. An attempt supersedes all attempts with the same
+     * idempotency key that started earlier.
      */
     public StreamOptions withStart(Instant time) {
         return new StreamOptions(time, timeout);
