@@ -239,6 +239,10 @@ public interface StateView {
             return deliveries;
         }
 
+        public boolean hasMessages() {
+            return entries.stream().anyMatch(InboxEntry.MessagesEntry.class::isInstance);
+        }
+
         /** Returns the total size of the page's message bodies. */
         public long bodyBytes() {
             long bytes = 0;

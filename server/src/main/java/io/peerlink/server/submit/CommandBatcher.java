@@ -42,6 +42,9 @@ import org.slf4j.LoggerFactory;
  * sources send a lot, small entries are spaced out ({@link AdaptiveLinger}). Each source's commands enter the log in the order of its
  * {@link #submit} calls, and sources are served round-robin ({@link FairQueue}).
  *
+ * <p>If many quiet sources send, nearly every command has an entry of its own. A confirmation then waits for the next command, and shares
+ * its entry ({@link #submitConfirmation}).
+ *
  * <p>Any thread may call {@link #submit} and {@link #whenRoom}, which never block. The submit thread builds the batches. The replies thread
  * passes outcomes to each callback's executor, in log order. {@code waiting-bytes} bounds the memory, provided that callers read more input
  * only through {@link #whenRoom}.
@@ -51,6 +54,7 @@ public final class CommandBatcher implements AutoCloseable {
     public static final String ROUTER = "";
 
     private static final Logger LOGGER = LoggerFactory.getLogger(CommandBatcher.class);
+    private static final String SHUTTING_DOWN = "the router is shutting down";
     /** The memory of a queued command in addition to its serialized size. */
     private static final int COMMAND_OVERHEAD_BYTES = 200;
     /** The queued bytes at which a batch is submitted although other entries are in flight. */
@@ -73,6 +77,8 @@ public final class CommandBatcher implements AutoCloseable {
     private final ArrayDeque<Reader> readers = new ArrayDeque<>();
     private final GroupCommitPolicy groupCommit = new GroupCommitPolicy();
     private final AdaptiveLinger linger = new AdaptiveLinger();
+    private final HeldConfirmations held = new HeldConfirmations();
+    private final QuietSenderRate quietSenders = new QuietSenderRate();
     /** The number of sources with requests that the submit thread is waiting for; 0 if it is not waiting. */
     private int awaited;
 
@@ -137,20 +143,76 @@ public final class CommandBatcher implements AutoCloseable {
         lock.lock();
         try {
             if (!closed) {
+                quietSenders.onCommand(source, clock.millis());
+                held.moveTo(queue);
                 for (int i = 0; i < together.size(); i++) {
-                    Submission submission = together.get(i);
-                    int bytes = submission.command().getSerializedSize() + COMMAND_OVERHEAD_BYTES;
-                    queue.add(new Pending(source, submission, bytes, i < together.size() - 1));
+                    queue.add(pending(source, together.get(i), i < together.size() - 1));
                 }
-                if (needsSubmitThread() && hasEnoughSenders()) {
-                    changed.signal();
-                }
+                signalIfDue();
                 return;
             }
         } finally {
             lock.unlock();
         }
-        together.forEach(each -> each.callback().onUnknown("the router is shutting down", Optional.empty()));
+        together.forEach(each -> each.callback().onUnknown(SHUTTING_DOWN, Optional.empty()));
+    }
+
+    /**
+     * Queues a confirmation, whose outcome no client awaits. It waits for the next command of any source, if one is likely in time.
+     *
+     * @param waitMs the longest wait; 0 for none
+     */
+    public void submitConfirmation(String source, Command command, OutcomeCallback callback, long waitMs) {
+        if (!log.accepts(command)) {
+            refuse(callback);
+            return;
+        }
+        Pending confirmation = pending(source, new Submission(command, callback), false);
+        lock.lock();
+        try {
+            if (!closed) {
+                holdOrQueue(confirmation, waitMs);
+                return;
+            }
+        } finally {
+            lock.unlock();
+        }
+        callback.onUnknown(SHUTTING_DOWN, Optional.empty());
+    }
+
+    private void holdOrQueue(Pending confirmation, long waitMs) {
+        long nowMs = clock.millis();
+        if (waitMs == 0 || queue.waiting() > 0 || held.isFull() || !quietSenders.isLikelyWithin(waitMs, nowMs)) {
+            held.moveTo(queue);
+            queue.add(confirmation);
+            signalIfDue();
+        } else if (held.add(confirmation, waitMs, nowMs)) {
+            changed.signal();
+        }
+    }
+
+    /** Ends the wait of this source's confirmation, if it has one. */
+    public void releaseConfirmation(String source) {
+        lock.lock();
+        try {
+            if (held.hasSource(source)) {
+                held.moveTo(queue);
+                signalIfDue();
+            }
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private static Pending pending(String source, Submission submission, boolean withNext) {
+        int bytes = submission.command().getSerializedSize() + COMMAND_OVERHEAD_BYTES;
+        return new Pending(source, submission, bytes, withNext);
+    }
+
+    private void signalIfDue() {
+        if (needsSubmitThread() && hasEnoughSenders()) {
+            changed.signal();
+        }
     }
 
     /**
@@ -234,6 +296,7 @@ public final class CommandBatcher implements AutoCloseable {
         List<Pending> batch;
         lock.lock();
         try {
+            releaseIfDue();
             if (waitNanos() > 0) {
                 return false;
             }
@@ -248,10 +311,15 @@ public final class CommandBatcher implements AutoCloseable {
     private List<Pending> nextBatch() throws InterruptedException {
         lock.lockInterruptibly();
         try {
-            for (long wait = waitNanos(); wait > 0; wait = waitNanos()) {
+            while (true) {
+                long heldNanos = releaseIfDue();
+                long wait = waitNanos();
+                if (wait == 0) {
+                    break;
+                }
                 pacing = wait != EntryWindow.UNTIL_FINISHED;
-                if (pacing) {
-                    changed.awaitNanos(wait);
+                if (pacing || !held.isEmpty()) {
+                    changed.awaitNanos(Math.min(wait, heldNanos));
                 } else {
                     changed.await();
                 }
@@ -264,6 +332,16 @@ public final class CommandBatcher implements AutoCloseable {
         } finally {
             lock.unlock();
         }
+    }
+
+    /** Queues the held confirmations if their wait has ended. Returns the rest of their wait. */
+    private long releaseIfDue() {
+        long wait = held.isEmpty() ? EntryWindow.UNTIL_FINISHED : held.waitNanos(clock.millis());
+        if (wait > 0) {
+            return wait;
+        }
+        held.moveTo(queue);
+        return EntryWindow.UNTIL_FINISHED;
     }
 
     /** Waits for more commands: for a number of senders if there are many, and otherwise for the linger time. */
@@ -312,7 +390,6 @@ public final class CommandBatcher implements AutoCloseable {
     }
 
     private List<Pending> takeBatch() {
-
         linger.onSubmitted(System.nanoTime());
         int senders = queue.senders();
         List<Pending> batch = queue.take(settings.batchBytes(), settings.batchCommands());
@@ -367,6 +444,7 @@ public final class CommandBatcher implements AutoCloseable {
         List<Pending> all = new ArrayList<>(lost);
         lock.lock();
         try {
+            held.moveTo(queue);
             all.addAll(queue.takeAll());
         } finally {
             lock.unlock();
@@ -442,11 +520,12 @@ public final class CommandBatcher implements AutoCloseable {
                 return;
             }
             closed = true;
+            held.moveTo(queue);
             rest = queue.takeAll();
         } finally {
             lock.unlock();
         }
-        replies.execute(() -> settle(rest, new AppendResult.Unknown("the router is shutting down", Optional.empty())));
+        replies.execute(() -> settle(rest, new AppendResult.Unknown(SHUTTING_DOWN, Optional.empty())));
         // Queued tasks still run, so entries that have already completed report their outcomes.
         replies.shutdown();
     }

@@ -28,6 +28,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -315,6 +316,25 @@ final class CommandBatcherTest {
         await().untilAsserted(() -> assertThat(reported).containsExactly("3 unknown the router is shutting down "));
         batcher.submit(PEER, command(4), new Recorder(4));
         assertThat(reported).hasSize(2);
+    }
+
+    @Test
+    void submitThreadEndsTheWaitOfAConfirmation() {
+        AtomicReference<Instant> now = new AtomicReference<>(NOW);
+        batcher.close();
+        batcher = new CommandBatcher(
+                log, ConfigLoader.load(Optional.empty(), Map.of()).raft(), now::get);
+        for (int number = 1; number <= 50; number++) {
+            batcher.submit("p" + number, command(number), new Recorder(number));
+        }
+        batcher.start(FatalFault::halt);
+        log.completeNext();
+        batcher.submitConfirmation(PEER, command(51), new Recorder(51), 30);
+        assertThat(batcher.load().commands()).isZero();
+
+        now.set(NOW.plusMillis(30));
+
+        await().untilAsserted(() -> assertThat(log.sizes()).containsExactly(50, 1));
     }
 
     private void fillWindow() {

@@ -49,6 +49,10 @@ import org.jspecify.annotations.Nullable;
 final class AttachedSession implements DeliverySink {
     private static final int REQUESTS_PER_FRAME_MAX = 1_000;
     private static final long CREDIT_MAX = 1_000_000;
+    /** The longest wait of a message's confirmation for a shared entry. It delays the sender's {@code DELIVERED}. */
+    private static final long MESSAGE_ACK_WAIT_MS = 30;
+    /** The same for receipts and notices, whose confirmations nobody sees. */
+    private static final long RECEIPT_ACK_WAIT_MS = 250;
 
     private final EdgeContext context;
     private final FrameMapper mapper;
@@ -69,8 +73,10 @@ final class AttachedSession implements DeliverySink {
     /** Records pushed pages for metrics. It is set before the pump starts. */
     private Consumer<InboxPage> pages = page -> {};
 
-    private final CursorAcks acks = new CursorAcks(this::submitAck);
+    private final CursorAcks acks = new CursorAcks(new AckLog());
     private volatile long pushedUpTo;
+    /** The end of the last pushed page that had a message. */
+    private volatile long messagesUpTo;
 
     /**
      * @param onEnd called when the session ends the stream by itself
@@ -364,9 +370,23 @@ final class AttachedSession implements DeliverySink {
         }
     }
 
-    private void submitAck(long sequence) {
-        Command confirmation = mapper.advanceCursor(principal, sequence, receiptsOnly);
-        context.batcher().submit(key.peer(), confirmation, new AckOutcome(sequence));
+    private final class AckLog implements CursorAcks.Log {
+        private volatile long submittedUpTo;
+
+        @Override
+        public void submit(long sequence, boolean mayWait) {
+            long waitMs = messagesUpTo > submittedUpTo ? MESSAGE_ACK_WAIT_MS : RECEIPT_ACK_WAIT_MS;
+            submittedUpTo = Math.min(sequence, pushedUpTo);
+            Command confirmation = mapper.advanceCursor(principal, sequence, receiptsOnly);
+            context.batcher()
+                    .submitConfirmation(
+                            key.peer(), confirmation, new AckOutcome(sequence), mayWait && !closed ? waitMs : 0);
+        }
+
+        @Override
+        public void release() {
+            context.batcher().releaseConfirmation(key.peer());
+        }
     }
 
     private final class AckOutcome extends SessionOutcome {
@@ -460,6 +480,9 @@ final class AttachedSession implements DeliverySink {
 
     @Override
     public void push(InboxPage page) {
+        if (page.hasMessages()) {
+            messagesUpTo = page.upToSequence();
+        }
         pushedUpTo = page.upToSequence();
         boolean acceptsExpiry = context.format().inForce() >= Formats.SESSION_DELIVERY;
         writer.write(mapper.deliveries(page, acceptsExpiry ? context.batcher().clockMs() : 0, reportFailures));
@@ -508,9 +531,10 @@ final class AttachedSession implements DeliverySink {
         onEnd.run();
     }
 
-    /** Stops pushing. */
+    /** Stops pushing, and submits a confirmation that still waits, so that the peer's next session does not get the entries again. */
     void close() {
         closed = true;
+        context.batcher().releaseConfirmation(key.peer());
         signals.close();
         InboxPump current = pump;
         if (current != null) {

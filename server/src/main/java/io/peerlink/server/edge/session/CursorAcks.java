@@ -1,6 +1,5 @@
 package io.peerlink.server.edge.session;
 
-import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -8,7 +7,20 @@ import org.jspecify.annotations.Nullable;
  * highest. A command confirms a bounded number of entries, so one ack may need several commands. Thread-safe.
  */
 final class CursorAcks {
-    private final LongConsumer log;
+    /** Where the acks go. */
+    interface Log {
+        /**
+         * Submits a command that confirms up to a sequence. A call to {@link #advanced} or {@link #ended} must follow.
+         *
+         * @param mayWait true if the command may wait to share an entry, because nothing of this session waits for it
+         */
+        void submit(long sequence, boolean mayWait);
+
+        /** Ends the wait of the command in flight. */
+        void release();
+    }
+
+    private final Log log;
     private boolean inFlight;
     /** The highest pending ack within what this session was pushed; 0 if there is none. */
     private long pending;
@@ -22,8 +34,7 @@ final class CursorAcks {
 
     private @Nullable Runnable deferred;
 
-    /** @param log submits a command that confirms up to a sequence; a call to {@link #advanced} or {@link #ended} must follow */
-    CursorAcks(LongConsumer log) {
+    CursorAcks(Log log) {
         this.log = log;
     }
 
@@ -33,18 +44,21 @@ final class CursorAcks {
      * @param pushed whether the entries were pushed to this session
      */
     void add(long sequence, boolean pushed) {
+        boolean busy;
         synchronized (this) {
             if (pushed) {
                 pending = Math.max(pending, sequence);
             } else {
                 unverified = Math.max(unverified, sequence);
             }
-            if (inFlight) {
-                return;
-            }
+            busy = inFlight;
             inFlight = true;
         }
-        submitNext();
+        if (busy) {
+            log.release();
+        } else {
+            submitNext(pushed);
+        }
     }
 
     /**
@@ -52,13 +66,18 @@ final class CursorAcks {
      * entry and keep a later one. If an ack's outcome is unknown, the task never runs. Do not add acks until it has run.
      */
     void runAfterAcks(Runnable task) {
+        boolean busy;
         synchronized (this) {
-            if (inFlight) {
+            busy = inFlight;
+            if (busy) {
                 deferred = task;
-                return;
             }
         }
-        task.run();
+        if (busy) {
+            log.release();
+        } else {
+            task.run();
+        }
     }
 
     /** Handles the outcome of a command for the ack of {@code sequence}, which advanced the cursor to {@code cursor}. */
@@ -70,7 +89,7 @@ final class CursorAcks {
             confirmed = Math.max(confirmed, cursor);
         }
         if (continues) {
-            log.accept(sequence);
+            log.submit(sequence, false);
         } else {
             ended();
         }
@@ -78,11 +97,11 @@ final class CursorAcks {
 
     /** Handles the end of the ack in flight, which is fully confirmed or refused. */
     void ended() {
-        submitNext();
+        submitNext(false);
     }
 
     /** Submits the next pending ack. If there is none, it runs the deferred task. */
-    private void submitNext() {
+    private void submitNext(boolean mayWait) {
         long next;
         @Nullable Runnable task = null;
         synchronized (this) {
@@ -100,7 +119,7 @@ final class CursorAcks {
             }
         }
         if (next > 0) {
-            log.accept(next);
+            log.submit(next, mayWait);
         } else if (task != null) {
             task.run();
         }

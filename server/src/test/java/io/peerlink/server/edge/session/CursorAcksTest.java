@@ -8,7 +8,15 @@ import org.junit.jupiter.api.Test;
 
 final class CursorAcksTest {
     private final List<String> log = new ArrayList<>();
-    private final CursorAcks acks = new CursorAcks(sequence -> log.add("ack " + sequence));
+    private final CursorAcks acks = new CursorAcks(new CursorAcks.Log() {
+        @Override
+        public void submit(long sequence, boolean mayWait) {
+            log.add("ack " + sequence);
+        }
+
+        @Override
+        public void release() {}
+    });
 
     /** A leader change can lose an ack that is in flight. A mark that committed without it would skip the ack's messages. */
     @Test

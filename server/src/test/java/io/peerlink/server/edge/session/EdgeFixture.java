@@ -76,8 +76,10 @@ public abstract class EdgeFixture {
     final HandClock clock = new HandClock();
     /** The registered peers, as a stub of the applied state. */
     final Registered registered = new Registered();
+    /** The cluster clock. */
+    volatile InstantSource time = InstantSource.system();
     /** Appends an entry only when the test calls appendNext. */
-    final CommandBatcher batcher = new CommandBatcher(log, config.raft(), InstantSource.system(), threads);
+    final CommandBatcher batcher = new CommandBatcher(log, config.raft(), () -> time.instant(), threads);
 
     final AtomicReference<Optional<String>> otherLeader = new AtomicReference<>(Optional.empty());
     final LeaderGate leadership = new LeaderGate(otherLeader::get, () -> 0L);
