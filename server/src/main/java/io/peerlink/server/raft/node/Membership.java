@@ -21,6 +21,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.protocol.RaftGroupId;
@@ -36,9 +37,12 @@ import org.apache.ratis.protocol.exceptions.ReconfigurationTimeoutException;
 import org.apache.ratis.protocol.exceptions.SetConfigurationException;
 import org.apache.ratis.protocol.exceptions.TimeoutIOException;
 import org.apache.ratis.protocol.exceptions.TransferLeadershipException;
+import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.impl.JoiningListener;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Changes the cluster's membership and leadership through the local Ratis server. It refuses changes that Ratis would accept but never
@@ -46,6 +50,7 @@ import org.jspecify.annotations.Nullable;
  */
 // Ratis workaround: joint-consensus
 public final class Membership {
+    private static final Logger LOGGER = LoggerFactory.getLogger(Membership.class);
     private static final Duration TRANSFER_TIMEOUT = Duration.ofSeconds(3);
     private static final long CHECKPOINT_TIMEOUT_MS = 60_000;
     /** A router that is silent for this many maximum election timeouts counts as unreachable. */
@@ -58,6 +63,9 @@ public final class Membership {
 
     /** Ratis' results for a transfer that failed before it contacted the successor. */
     static final List<String> FAILED_AT_ONCE = List.of("COMPLETED_EXCEPTIONALLY", "NULL_FOLLOWER", "NULL_LOG_APPENDER");
+
+    /** Ratis' result for a transfer whose timer has fired. */
+    static final String TRANSFER_TIMED_OUT = "TIMED_OUT";
 
     private static final MembershipOutcome TIMED_OUT = new MembershipOutcome.Unknown("the operation timed out");
 
@@ -201,10 +209,7 @@ public final class Membership {
         if (elapsedMs > silenceMaxMs) {
             return CompletableFuture.completedFuture(false);
         }
-        return CompletableFuture.supplyAsync(
-                        () -> awaitMajority(staying, size, sinceNanos),
-                        CompletableFuture.delayedExecutor(POLL_MS, TimeUnit.MILLISECONDS))
-                .thenCompose(result -> result);
+        return later(() -> awaitMajority(staying, size, sinceNanos));
     }
 
     private Optional<MembershipOutcome> conflict(List<RaftPeer> staying, Member router) {
@@ -272,18 +277,64 @@ public final class Membership {
             return done(new MembershipOutcome.Refused(
                     Reason.NO_PROGRESS, RaftMembers.routerId(next) + " is not reachable"));
         }
-        TransferLeadershipRequest request = new TransferLeadershipRequest(
-                clientId, server.getId(), groupId, callIds.incrementAndGet(), next, limit.toMillis());
         // Ratis refuses a second concurrent transfer, so only the first one sets the successor.
         boolean first = successor.compareAndSet(null, next);
+        return requestTransfer(new Transfer(next, System.nanoTime(), limit)).whenComplete((outcome, error) -> {
+            if (first) {
+                successor.set(null);
+            }
+        });
+    }
+
+    private record Transfer(RaftPeerId target, long sinceNanos, Duration limit) {
+        long leftMs() {
+            return limit.minusNanos(System.nanoTime() - sinceNanos).toMillis();
+        }
+    }
+
+    private CompletableFuture<MembershipOutcome> requestTransfer(Transfer transfer) {
+        TransferLeadershipRequest request = new TransferLeadershipRequest(
+                clientId,
+                server.getId(),
+                groupId,
+                callIds.incrementAndGet(),
+                transfer.target(),
+                Math.max(1, transfer.leftMs()));
         return invoke(
                         () -> server.transferLeadershipAsync(request).whenCompleteAsync(this::stepDownIfStuck),
-                        RaftMembers.routerId(next))
-                .whenComplete((outcome, error) -> {
-                    if (first) {
-                        successor.set(null);
-                    }
-                });
+                        RaftMembers.routerId(transfer.target()))
+                .thenCompose(outcome -> outcome.equals(TIMED_OUT) ? afterTimeout(transfer) : done(outcome));
+    }
+
+    /**
+     * Finds the result of a transfer that Ratis has reported as timed out. The timer may be that of an earlier transfer, which Ratis 3.3.0
+     * does not cancel. The target may also be about to win its election, so this method waits for that up to twice the limit.
+     */
+    // Ratis workaround: transfer-timer
+    private CompletableFuture<MembershipOutcome> afterTimeout(Transfer transfer) {
+        String target = RaftMembers.routerId(transfer.target());
+        DivisionInfo now = division().getInfo();
+        if (now.isLeader()) {
+            if (transfer.leftMs() > POLL_MS) {
+                return later(
+                        () -> division().getInfo().isLeader() ? requestTransfer(transfer) : afterTimeout(transfer));
+            }
+        } else if (transfer.target().equals(now.getLeaderId())) {
+            return done(new MembershipOutcome.Done(target));
+        } else if (now.getLeaderId() == null
+                && transfer.leftMs() > -transfer.limit().toMillis()) {
+            return later(() -> afterTimeout(transfer));
+        }
+        return done(notTakenOver(target));
+    }
+
+    private static MembershipOutcome notTakenOver(String routerId) {
+        return new MembershipOutcome.Refused(Reason.NO_PROGRESS, routerId + " did not take over");
+    }
+
+    private static <T> CompletableFuture<T> later(Supplier<CompletableFuture<T>> step) {
+        return CompletableFuture.supplyAsync(step, CompletableFuture.delayedExecutor(POLL_MS, TimeUnit.MILLISECONDS))
+                .thenCompose(result -> result);
     }
 
     /**
@@ -412,7 +463,10 @@ public final class Membership {
             return TIMED_OUT;
         }
         if (cause instanceof TransferLeadershipException) {
-            return new MembershipOutcome.Refused(Reason.NO_PROGRESS, subjectId + " did not take over");
+            LOGGER.info("{}", cause.getMessage());
+            return String.valueOf(cause.getMessage()).contains(TRANSFER_TIMED_OUT)
+                    ? TIMED_OUT
+                    : notTakenOver(subjectId);
         }
         if (cause instanceof NotLeaderException || cause instanceof LeaderSteppingDownException) {
             return new MembershipOutcome.Unknown("leadership changed during the operation");

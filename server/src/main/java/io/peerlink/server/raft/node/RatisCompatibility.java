@@ -38,6 +38,7 @@ final class RatisCompatibility {
         }
         problems.addAll(missing(loader, ELECTION, EarlyElection.METHODS_FOUND_BY_NAME));
         problems.addAll(missing(loader, TRANSFER_RESULT, Membership.FAILED_AT_ONCE));
+        problems.addAll(missing(loader, TRANSFER_RESULT, List.of(Membership.TRANSFER_TIMED_OUT)));
         if (!problems.isEmpty()) {
             throw new StartRefusedException(
                     "this router requires Apache Ratis " + TESTED_VERSION + ", but " + String.join(", ", problems),

@@ -41,12 +41,16 @@ import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 final class MembershipTest {
     private static final List<RaftPeer> PEERS = List.of(peer("n1"), peer("n2"));
+
+    private volatile RaftPeerRole role = RaftPeerRole.LEADER;
+    private volatile @Nullable RaftPeerId knownLeader;
 
     private static RaftPeer peer(String id) {
         return RaftPeer.newBuilder()
@@ -57,7 +61,7 @@ final class MembershipTest {
     }
 
     /** Returns a stub of leader n1 that accepts every request. Follower n2 has been silent for the given time. */
-    private static RaftServer leader(long silentMs) {
+    private RaftServer leader(long silentMs) {
         return leader(
                 silentMs,
                 request -> CompletableFuture.completedFuture(RaftClientReply.newBuilder()
@@ -66,7 +70,7 @@ final class MembershipTest {
                         .build()));
     }
 
-    private static RaftServer leader(
+    private RaftServer leader(
             long silentMs, Function<RaftClientRequest, CompletableFuture<RaftClientReply>> onRequest) {
         RoleInfoProto leading = RoleInfoProto.newBuilder()
                 .setLeaderInfo(LeaderInfoProto.newBuilder()
@@ -76,9 +80,15 @@ final class MembershipTest {
                 .build();
         DivisionInfo info = Stubs.of(
                 DivisionInfo.class,
-                Map.of("getCurrentRole", none -> RaftPeerRole.LEADER, "getRoleInfoProto", none -> leading));
-        RaftConfiguration configuration =
-                Stubs.of(RaftConfiguration.class, Map.of("getCurrentPeers", role -> role == null ? PEERS : List.of()));
+                Map.of(
+                        "getCurrentRole",
+                        none -> role,
+                        "getLeaderId",
+                        none -> knownLeader,
+                        "getRoleInfoProto",
+                        none -> leading));
+        RaftConfiguration configuration = Stubs.of(
+                RaftConfiguration.class, Map.of("getCurrentPeers", which -> which == null ? PEERS : List.of()));
         RaftServer.Division division = Stubs.of(
                 RaftServer.Division.class,
                 Map.of(
@@ -103,7 +113,7 @@ final class MembershipTest {
                         arguments -> onRequest.apply((RaftClientRequest) arguments[0])));
     }
 
-    private static MembershipOutcome transfer(Duration electionTimeoutMax, long silentMs, Optional<String> to) {
+    private MembershipOutcome transfer(Duration electionTimeoutMax, long silentMs, Optional<String> to) {
         return new Membership(
                         leader(silentMs),
                         RaftGroupId.randomId(),
@@ -180,7 +190,7 @@ final class MembershipTest {
         assertThat(successors).containsExactly(RaftPeerId.valueOf("n2"), null);
     }
 
-    private static List<String> membersAfterEachStep(long silentMs, MembershipChange change) {
+    private List<String> membersAfterEachStep(long silentMs, MembershipChange change) {
         List<String> members = new ArrayList<>();
         MembershipOutcome outcome = membership(silentMs, request -> {
                     members.add(RaftMembers.names(
@@ -219,11 +229,11 @@ final class MembershipTest {
                 .isEmpty();
     }
 
-    private static Membership membership(Function<RaftClientRequest, CompletableFuture<RaftClientReply>> onRequest) {
+    private Membership membership(Function<RaftClientRequest, CompletableFuture<RaftClientReply>> onRequest) {
         return membership(1, onRequest);
     }
 
-    private static Membership membership(
+    private Membership membership(
             long silentMs, Function<RaftClientRequest, CompletableFuture<RaftClientReply>> onRequest) {
         return new Membership(
                 leader(silentMs, onRequest),
@@ -245,6 +255,52 @@ final class MembershipTest {
 
         assertThat(membership.checkpoint().join()).isInstanceOf(MembershipOutcome.Done.class);
         assertThat(asked).hasValue(2);
+    }
+
+    /** The same holds for the timer of a finished transfer. */
+    @Test
+    void retriesTransferAfterStaleTimeout() {
+        AtomicInteger asked = new AtomicInteger();
+        Membership membership = membership(request -> asked.incrementAndGet() == 1
+                ? timeOut(request)
+                : CompletableFuture.completedFuture(RaftClientReply.newBuilder()
+                        .setRequest(request)
+                        .setSuccess()
+                        .build()));
+
+        assertThat(membership.transfer(Optional.of("n2"), Duration.ofMinutes(1)).join())
+                .isEqualTo(new MembershipOutcome.Done("n2"));
+    }
+
+    @Test
+    void transferFailsAtItsOwnTimeout() {
+        assertThat(membership(MembershipTest::timeOut)
+                        .transfer(Optional.of("n2"), Duration.ofMillis(100))
+                        .join())
+                .isEqualTo(new MembershipOutcome.Refused(MembershipOutcome.Reason.NO_PROGRESS, "n2 did not take over"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"n2", "n3"})
+    void transferReportsTheResultOfAnElectionThatOutlastsTheTimeout(String winner) {
+        CompletableFuture<MembershipOutcome> outcome = membership(request -> {
+                    role = RaftPeerRole.FOLLOWER;
+                    return timeOut(request);
+                })
+                .transfer(Optional.of("n2"), Duration.ofMinutes(1));
+
+        knownLeader = RaftPeerId.valueOf(winner);
+
+        assertThat(outcome.join())
+                .isInstanceOf(winner.equals("n2") ? MembershipOutcome.Done.class : MembershipOutcome.Refused.class);
+    }
+
+    private static CompletableFuture<RaftClientReply> timeOut(RaftClientRequest request) {
+        return CompletableFuture.completedFuture(RaftClientReply.newBuilder()
+                .setRequest(request)
+                .setException(new TransferLeadershipException(
+                        "n1: Failed to transfer leadership to n2 (the current leader is n1): TIMED_OUT(3s)"))
+                .build());
     }
 
     @Test
