@@ -146,6 +146,10 @@ find_runtime_options() {
   if [ "$major" -ge 24 ]; then
     RUNTIME_OPTIONS+=(--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow)
   fi
+  # Before Java 25, a thread wakes 20 times per second to sample the counters that jstat shows.
+  if [ "$major" -lt 25 ]; then
+    RUNTIME_OPTIONS+=(-XX:PerfDataSamplingInterval=1000)
+  fi
   # Before 25.0.5, the JVM runs the call adapters of an AOT cache without checking that this processor can (JDK-8388703).
   if [ "$major" -eq 25 ]; then
     RUNTIME_OPTIONS+=(-XX:+UnlockDiagnosticVMOptions -XX:-AOTAdapterCaching)

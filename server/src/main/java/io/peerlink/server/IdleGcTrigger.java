@@ -18,9 +18,9 @@ import java.util.function.LongSupplier;
  * <p>Call {@link #run} every {@value #PERIOD_MS} ms, from one thread at a time.
  */
 final class IdleGcTrigger implements Runnable {
-    static final long PERIOD_MS = 100;
+    static final long PERIOD_MS = 250;
     /** Long enough for most clients to reconnect after a failover. */
-    private static final int IDLE_PERIODS = 5;
+    private static final int IDLE_PERIODS = 2;
 
     private static final long GROWTH_MIN = 8L << 20;
     /** With a larger live set, the pause could be long enough to trigger an election. */

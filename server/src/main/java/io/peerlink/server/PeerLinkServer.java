@@ -61,6 +61,7 @@ import io.peerlink.server.raft.node.RaftNode;
 import io.peerlink.server.replica.ClusterLog;
 import io.peerlink.server.submit.CommandBatcher;
 import io.peerlink.server.submit.IssuerRulesLog;
+import io.peerlink.server.timer.Periodic;
 import io.peerlink.server.tls.RouterTls;
 import io.peerlink.statemachine.Formats;
 import io.peerlink.statemachine.StateView;
@@ -92,9 +93,11 @@ import org.slf4j.LoggerFactory;
 /** One router. It assembles the components, starts them in order and stops them in reverse order. */
 public final class PeerLinkServer implements AutoCloseable {
     private static final Logger LOGGER = LoggerFactory.getLogger(PeerLinkServer.class);
+    /** All periods on the timer thread are multiples of 250 ms, so that it wakes four times per second. */
     private static final long CHECK_MS = 500;
+
     private static final long ROUTER_POLL_MS = 1_000;
-    private static final long CLOCK_MS = 200;
+    private static final long CLOCK_MS = 250;
     /** The reload interval that conf/peerlink.conf documents. */
     private static final long RELOAD_MS = 1_000;
     /** Shutdown pauses this long after a leadership transfer, to leave the CPU to the new leader. */
@@ -417,28 +420,28 @@ public final class PeerLinkServer implements AutoCloseable {
             ScheduledExecutorService timer, Edge edge, Readiness readiness, Replication replication) {
         ClusterClock clock = replication.clock();
         EdgeContext context = edge.context();
-        schedulePeriodic(timer, RelayApi.CHECK_MS, edge.api()::check);
-        schedulePeriodic(timer, CLOCK_MS, replication.realClock()::poll);
-        schedulePeriodic(timer, CHECK_MS, clock::logGap);
-        schedulePeriodic(timer, CHECK_MS, context.freeSpace()::refresh);
-        schedulePeriodic(timer, CHECK_MS, context.limits().descriptors()::refresh);
-        schedulePeriodic(
+        Periodic.startNow(timer, SessionRelay.CHECK_MS, edge.api()::check);
+        Periodic.startNow(timer, CLOCK_MS, replication.realClock()::poll);
+        Periodic.startNow(timer, CHECK_MS, clock::logGap);
+        Periodic.startNow(timer, CHECK_MS, context.freeSpace()::refresh);
+        Periodic.startNow(timer, CHECK_MS, context.limits().descriptors()::refresh);
+        Periodic.startNow(
                 timer, CHECK_MS, () -> edge.grpc().setReady(readiness.check().ready()));
-        schedulePeriodic(timer, CHECK_MS, () -> sessions.endExpired(clock.millis()));
-        schedulePeriodic(timer, Signals.SWEEP_MS, context.signals()::sweep);
-        schedulePeriodic(timer, RELOAD_MS, context.issuers()::refreshKeys);
+        Periodic.startNow(timer, CHECK_MS, () -> sessions.endExpired(clock.millis()));
+        Periodic.startNow(timer, Signals.SWEEP_MS, context.signals()::sweep);
+        Periodic.startNow(timer, RELOAD_MS, context.issuers()::refreshKeys);
     }
 
     private void scheduleClusterChecks(ServerConfig config, Threads threads, LeaderDuties duties, LeaderTasks tasks) {
         ScheduledExecutorService timer = threads.timer();
-        schedulePeriodic(timer, CHECK_MS, duties::check);
-        schedulePeriodic(timer, ROUTER_POLL_MS, tasks.raiser()::poll);
-        schedulePeriodic(timer, ROUTER_POLL_MS, tasks.purges()::poll);
+        Periodic.startNow(timer, CHECK_MS, duties::check);
+        Periodic.startNow(timer, ROUTER_POLL_MS, tasks.raiser()::poll);
+        Periodic.startNow(timer, ROUTER_POLL_MS, tasks.purges()::poll);
         if (!embedded) {
-            schedulePeriodic(timer, IdleGcTrigger.PERIOD_MS, IdleGcTrigger.of(raft.counts()::commands));
+            Periodic.startNow(timer, IdleGcTrigger.PERIOD_MS, IdleGcTrigger.of(raft.counts()::commands));
         }
-        schedulePeriodic(timer, ROUTER_POLL_MS, () -> verifyWithOthers(threads.work()));
-        schedulePeriodic(
+        Periodic.startNow(timer, ROUTER_POLL_MS, () -> verifyWithOthers(threads.work()));
+        Periodic.startNow(
                 timer,
                 ClusterEventLog.PERIOD_MS,
                 new ClusterEventLog(config.routerId(), raft::status, raft::unreachableMembers));
@@ -456,13 +459,13 @@ public final class PeerLinkServer implements AutoCloseable {
             ScheduledThreadPoolExecutor thread =
                     new ScheduledThreadPoolExecutor(1, task -> new Thread(task, "scheduled-backup"));
             part("scheduled backups", thread::shutdownNow);
-            schedulePeriodic(thread, ROUTER_POLL_MS, backups);
+            Periodic.startNow(thread, ROUTER_POLL_MS, backups);
         });
     }
 
     private void scheduleFileReloads(ScheduledExecutorService timer) {
-        tls.ifPresent(credentials -> schedulePeriodic(timer, RELOAD_MS, credentials::reload));
-        schedulePeriodic(timer, RELOAD_MS, operators::reload);
+        tls.ifPresent(credentials -> Periodic.startNow(timer, RELOAD_MS, credentials::reload));
+        Periodic.startNow(timer, RELOAD_MS, operators::reload);
     }
 
     /** Returns the serving term only once the clock is trusted, because a leader with a wrong clock would expire messages early. */
@@ -534,21 +537,6 @@ public final class PeerLinkServer implements AutoCloseable {
             LOGGER.error("failed to record the state divergence for the next start", e);
         }
         halt.halt(FatalFault.DIVERGED, why + "; " + DataDirectory.REPLACE, cause);
-    }
-
-    /** Schedules a periodic task and logs its failures. An uncaught exception would silently cancel the schedule. */
-    private static void schedulePeriodic(ScheduledExecutorService timer, long millis, Runnable task) {
-        timer.scheduleWithFixedDelay(
-                () -> {
-                    try {
-                        task.run();
-                    } catch (RuntimeException | StackOverflowError e) {
-                        LOGGER.error("a periodic task failed and will be retried", e);
-                    }
-                },
-                0,
-                millis,
-                TimeUnit.MILLISECONDS);
     }
 
     private static Optional<MonitoringServer> monitoring(ServerConfig config) throws IOException {

@@ -16,7 +16,7 @@ class IdleGcTriggerTest {
     @Test
     void collectsOnTickWhenIdle() {
         periods(10, 100);
-        periods(5, 0);
+        periods(2, 0);
         assertThat(collections).hasValue(0);
 
         periods(1, 1);
@@ -35,7 +35,7 @@ class IdleGcTriggerTest {
     void briefLullDoesNotCountAsIdle() {
         for (int i = 0; i < 10; i++) {
             periods(1, 100);
-            periods(4, 0);
+            periods(1, 0);
             periods(1, 1);
         }
         assertThat(collections).hasValue(0);

@@ -40,6 +40,9 @@ public final class DescriptorBudget {
     /** Counting uses at most a hundredth of one thread's time. */
     private static final int COUNT_PAUSE_FACTOR = 100;
 
+    /** The factor while the budget has more room than the router itself could take away. */
+    private static final int RELAXED_PAUSE_FACTOR = 5_000;
+
     private final int limit;
     private final int reserve;
     private final IntSupplier openDescriptors;
@@ -48,7 +51,9 @@ public final class DescriptorBudget {
     private int capacity;
     private int closing;
     private long nextSearchNanos;
-    private long nextCountNanos;
+    private long countedNanos;
+    /** How long the last count took. */
+    private long countNanos;
 
     /** One client connection. Its transport reports when it is idle, and when it has closed. */
     public final class Connection {
@@ -87,7 +92,7 @@ public final class DescriptorBudget {
         this.nanoTime = nanoTime;
         this.capacity = limit;
         this.nextSearchNanos = nanoTime.getAsLong();
-        this.nextCountNanos = nextSearchNanos;
+        this.countedNanos = nextSearchNanos;
     }
 
     /** Creates the budget of this process. It applies once {@link #refresh} has run. */
@@ -130,15 +135,19 @@ public final class DescriptorBudget {
     /** Counts the descriptors that the rest of the process uses, and adapts the budget. One thread calls it periodically. */
     public void refresh() {
         long start = nanoTime.getAsLong();
-        if (start - nextCountNanos < 0) {
+        if (start - countedNanos < countNanos * (hasAmpleRoom() ? RELAXED_PAUSE_FACTOR : COUNT_PAUSE_FACTOR)) {
             return;
         }
         int before = size();
         int open = openDescriptors.getAsInt();
-        long end = nanoTime.getAsLong();
-        nextCountNanos = end + COUNT_PAUSE_FACTOR * (end - start);
+        countedNanos = nanoTime.getAsLong();
+        countNanos = countedNanos - start;
         // A connection that opened or closed during the count must not seem to belong to the rest.
         resize(limit - Math.max(0, open - Math.max(before, size())));
+    }
+
+    private synchronized boolean hasAmpleRoom() {
+        return capacity - connections.size() > 2 * OWN_MAX;
     }
 
     private synchronized int size() {

@@ -4,27 +4,35 @@ import io.peerlink.server.raft.LogUnavailableException;
 import io.peerlink.server.raft.RouterStatus.Member;
 import io.peerlink.server.raft.Routers;
 import io.peerlink.server.raft.tunnel.Tunnel;
+import io.peerlink.server.timer.OnDemandPoll;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ScheduledExecutorService;
 
 /** Tracks which other router leads, and notifies relayed sessions and calls when that changes. Thread-safe. */
 public final class LeaderTracker {
+    /** How often the leader is checked while a session or a call depends on it. */
+    private static final long WATCH_MS = 25;
+
     private final Routers routers;
+    private final OnDemandPoll poll;
     private volatile Optional<Tenure> current = Optional.empty();
     private volatile boolean closed;
 
     /** An uninterrupted period in which this router follows one leader. */
     public static final class Tenure {
         private final Member leader;
+        private final Runnable onWatched;
         private final long sinceNanos = System.nanoTime();
         private final Set<Runnable> watchers = ConcurrentHashMap.newKeySet();
         private volatile boolean ended;
         private volatile boolean acceptsRelay = true;
 
-        private Tenure(Member leader) {
+        private Tenure(Member leader, Runnable onWatched) {
             this.leader = leader;
+            this.onWatched = onWatched;
         }
 
         public Member leader() {
@@ -49,6 +57,7 @@ public final class LeaderTracker {
         /** Runs the watcher once when the tenure ends, or now if it has ended. The watcher must not block. */
         public void watch(Runnable watcher) {
             watchers.add(watcher);
+            onWatched.run();
             if (ended) {
                 fire(watcher);
             }
@@ -70,8 +79,13 @@ public final class LeaderTracker {
         }
     }
 
-    LeaderTracker(Routers routers) {
+    LeaderTracker(Routers routers, ScheduledExecutorService timer) {
         this.routers = routers;
+        this.poll = new OnDemandPoll(timer, WATCH_MS, this::refreshWatched);
+    }
+
+    private boolean refreshWatched() {
+        return refresh().filter(tenure -> !tenure.watchers.isEmpty()).isPresent();
     }
 
     /** Returns the current tenure, after ending the previous one if the leader has changed. */
@@ -85,7 +99,7 @@ public final class LeaderTracker {
             Optional<Member> leader = otherLeader();
             if (!current.map(Tenure::leader).equals(leader)) {
                 ended = current;
-                current = leader.map(Tenure::new);
+                current = leader.map(member -> new Tenure(member, poll::wake));
             }
             known = current;
         }

@@ -35,9 +35,6 @@ import java.util.function.Supplier;
  * RelayEndpoint}, which never relays again.
  */
 public final class RelayApi implements ClientApi, BackupApi, AutoCloseable {
-    /** How often {@link #checkLeader} should run. */
-    public static final long CHECK_MS = 25;
-
     /** The memory budget for the requests of all calls that wait for a leader or for its response. */
     private static final int PENDING_BYTES_MAX = Math.toIntExact(MemoryBudget.fit(64 << 20));
 
@@ -57,7 +54,7 @@ public final class RelayApi implements ClientApi, BackupApi, AutoCloseable {
                 edge.members(),
                 edge.timer(),
                 local,
-                new LeaderTracker(routers),
+                new LeaderTracker(routers, edge.timer()),
                 dialer,
                 observer);
         this.routers = routers;

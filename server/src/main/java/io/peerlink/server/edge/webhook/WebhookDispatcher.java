@@ -8,6 +8,7 @@ import io.peerlink.server.edge.protocol.RouterException;
 import io.peerlink.server.raft.LinearizableReads;
 import io.peerlink.server.raft.LogUnavailableException;
 import io.peerlink.server.submit.CommandBatcher;
+import io.peerlink.server.timer.OnDemandPoll;
 import io.peerlink.statemachine.Effect;
 import io.peerlink.statemachine.Rejection;
 import io.peerlink.statemachine.WebhookView;
@@ -27,7 +28,6 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -50,6 +50,9 @@ public final class WebhookDispatcher implements AutoCloseable {
 
     private final ScheduledExecutorService executor =
             Executors.newSingleThreadScheduledExecutor(task -> new Thread(task, "webhook"));
+    /** Runs after any task of the webhook thread, and then for as long as a webhook has work or belongs to an issuer. */
+    private final OnDemandPoll polls = new OnDemandPoll(executor, POLL_MS, this::pollWhileNeeded);
+
     private final ServerConfig.Webhooks config;
     private final WebhookSender sender;
     private final LinearizableReads reads;
@@ -90,7 +93,6 @@ public final class WebhookDispatcher implements AutoCloseable {
                 config.timeout(),
                 webhook -> leading
                         && webhook.equals(webhooks.get(webhook.settings().owner())));
-        executor.scheduleWithFixedDelay(() -> guarded(this::poll), POLL_MS, POLL_MS, TimeUnit.MILLISECONDS);
     }
 
     public void setLeading(boolean leads) {
@@ -142,6 +144,7 @@ public final class WebhookDispatcher implements AutoCloseable {
     }
 
     private void refresh(String owner) {
+        polls.wake();
         if (loaded) {
             replace(owner, reads.read(view -> view.webhooks().webhook(owner)).orElse(null));
         }
@@ -175,6 +178,11 @@ public final class WebhookDispatcher implements AutoCloseable {
             reads.read(view -> view.webhooks().all()).forEach(settings -> replace(settings.owner(), settings));
             loaded = true;
         }
+    }
+
+    private boolean pollWhileNeeded() {
+        guarded(this::poll);
+        return (leading && !loaded) || !busy.isEmpty() || !ofIssuers.isEmpty();
     }
 
     private void poll() {
@@ -289,7 +297,10 @@ public final class WebhookDispatcher implements AutoCloseable {
 
     private void execute(Runnable task) {
         try {
-            executor.execute(() -> guarded(task));
+            executor.execute(() -> {
+                guarded(task);
+                polls.wake();
+            });
         } catch (RejectedExecutionException e) {
             LOGGER.debug("closed");
         }

@@ -30,12 +30,16 @@ import org.slf4j.LoggerFactory;
  * detection triggers at most {@value #ROUNDS} elections.
  *
  * <p>A paused or partitioned leader does not refuse connections. This class detects its silence after one election timeout, whereas Ratis
- * checks only after sleeping for a timeout, and so can take almost two. It runs on a dedicated thread, which blocks on the connection.
+ * checks only after sleeping for a timeout, and so can take almost two. It runs on a dedicated thread, which blocks on the connection
+ * until shortly before the leader's silence would be too long.
  */
 // Ratis workaround: slow-detection
 public final class LeaderWatch implements AutoCloseable {
     private static final Logger LOGGER = LoggerFactory.getLogger(LeaderWatch.class);
     private static final int POLL_MS = 50;
+    /** The longest sleep, which bounds the interval of the {@link VoterConnectionKeepalive}. */
+    private static final int SLEEP_MS_MAX = 1_000;
+
     private static final int CONNECT_LIMIT_MS = 1_000;
     /** An exiting process closes its connections and its listening port at slightly different times, so the watch retries. */
     private static final int REFUSAL_TRIES = 20;
@@ -55,6 +59,9 @@ public final class LeaderWatch implements AutoCloseable {
     private final Duration silenceMax;
     private final Runnable gone;
     private final Thread thread;
+    /** The latest connection to a leader. */
+    private volatile @Nullable Socket connection;
+
     private volatile boolean closed;
 
     /**
@@ -83,6 +90,19 @@ public final class LeaderWatch implements AutoCloseable {
     /** The leader that this router follows, and its term. */
     private record Followed(RaftPeer leader, long term) {}
 
+    /** Ends the watch's sleep. Call it when a leader becomes known, and when this router stops leading. Never blocks. */
+    public void onLeadershipChange() {
+        LockSupport.unpark(thread);
+        Socket current = connection;
+        if (current != null) {
+            try {
+                current.close();
+            } catch (IOException e) {
+                LOGGER.debug("failed to close the connection to the previous leader", e);
+            }
+        }
+    }
+
     private void run() {
         long refusedTerm = -1;
         while (!closed) {
@@ -97,7 +117,8 @@ public final class LeaderWatch implements AutoCloseable {
                     if (followed == null) {
                         keepalive.probe(division.get(), null);
                     }
-                    Thread.sleep(POLL_MS);
+                    int sleepMs = division.get().getInfo().isLeader() ? SLEEP_MS_MAX : POLL_MS;
+                    LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(sleepMs));
                 }
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
@@ -130,7 +151,7 @@ public final class LeaderWatch implements AutoCloseable {
         for (int tries = 0; tries < REFUSAL_TRIES && isCurrent(followed); tries++) {
             try (Socket socket = new Socket()) {
                 socket.connect(address(followed.leader), CONNECT_LIMIT_MS);
-                socket.setSoTimeout(POLL_MS);
+                connection = socket;
                 long begin = System.nanoTime();
                 holdWhileCurrent(socket, followed);
                 if (System.nanoTime() - begin > TimeUnit.SECONDS.toNanos(1)) {
@@ -154,11 +175,13 @@ public final class LeaderWatch implements AutoCloseable {
         while (!closed && isCurrent(followed)) {
             keepalive.probe(division.get(), followed.leader.getId());
             long now = System.nanoTime();
+            long contactNanos = leaderContact.lastContactNanos();
+            long silentNanos = now - (contactNanos - followedNanos > 0 ? contactNanos : followedNanos);
             if (now - checkedNanos < OWN_PAUSE_NANOS) {
-                long contactNanos = leaderContact.lastContactNanos();
-                campaignIfSilent(followed, now - (contactNanos - followedNanos > 0 ? contactNanos : followedNanos));
+                campaignIfSilent(followed, silentNanos);
             }
             checkedNanos = now;
+            socket.setSoTimeout(sleepMs(silenceMax.minusNanos(silentNanos)));
             try {
                 if (socket.getInputStream().read(ignored) < 0) {
                     return;
@@ -167,6 +190,11 @@ public final class LeaderWatch implements AutoCloseable {
                 // No data is expected. The timeout only triggers the next check of the leader.
             }
         }
+    }
+
+    /** Sleeps until two polls before the deadline. A pause of this process would go unnoticed during a long sleep, but not between polls. */
+    private static int sleepMs(Duration untilDeadline) {
+        return (int) Math.max(POLL_MS, Math.min(SLEEP_MS_MAX, untilDeadline.toMillis() - 2 * POLL_MS));
     }
 
     private void campaignIfSilent(Followed followed, long silentNanos) {
@@ -239,5 +267,6 @@ public final class LeaderWatch implements AutoCloseable {
     public void close() {
         closed = true;
         thread.interrupt();
+        onLeadershipChange();
     }
 }

@@ -36,6 +36,7 @@ import io.peerlink.server.raft.transport.RouterAddresses;
 import io.peerlink.server.raft.tunnel.Tunnel;
 import io.peerlink.server.raft.tunnel.TunnelClient;
 import io.peerlink.server.raft.tunnel.TunnelService;
+import io.peerlink.server.timer.Periodic;
 import io.peerlink.server.tls.RouterTls;
 import io.peerlink.statemachine.StateView;
 import io.peerlink.statemachine.snapshot.Checkpoint;
@@ -64,7 +65,6 @@ import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
-import org.apache.ratis.server.impl.ApplyThread;
 import org.apache.ratis.server.impl.EarlyElection;
 import org.apache.ratis.server.impl.JoiningListener;
 import org.apache.ratis.server.storage.RaftStorage.StartupOption;
@@ -84,7 +84,6 @@ public final class RaftNode implements LocalReplica, Routers, AutoCloseable {
     private static final Duration HAND_OVER_LIMIT = Duration.ofMillis(1_500);
 
     private static final long CHECK_SECONDS = 1;
-    private static final long FAST_CHECK_MS = 25;
     private static final long MAJORITY_CHECK_MS = 250;
     private static final long LEADER_SILENCE_MS = 10_000;
     private static final long READ_LIMIT_SECONDS = 5;
@@ -118,6 +117,7 @@ public final class RaftNode implements LocalReplica, Routers, AutoCloseable {
             Executors.newSingleThreadScheduledExecutor(task -> daemon(task, "raft-watch"));
     private final ScheduledExecutorService probing =
             Executors.newSingleThreadScheduledExecutor(task -> daemon(task, "disk-probe"));
+    private final MissedSignals missedSignals = new MissedSignals(watch);
     private @Nullable RaftSubmitter submitter;
     private @Nullable LeaderWatch leaderWatch;
 
@@ -158,6 +158,7 @@ public final class RaftNode implements LocalReplica, Routers, AutoCloseable {
         this.history = new HistoryCheck(data, stateMachine::appliedState);
         this.tunnelClient = new TunnelClient(tls.map(RaftSettings::mutualTls).orElse(null), history);
         stateMachine.expedited().onAdded(config.routerId(), stateMachine::flushApplyBatch);
+        stateMachine.afterEntry(missedSignals::onApplied);
         FollowerPositions positions = new FollowerPositions();
         this.server = RaftServer.newBuilder()
                 .setServerId(RaftPeerId.valueOf(data.owner().raftId()))
@@ -176,6 +177,7 @@ public final class RaftNode implements LocalReplica, Routers, AutoCloseable {
                         tunnelService,
                         stateMachine.verifier()::haltDamaged,
                         history,
+                        missedSignals::onElection,
                         raftId -> isTrusted(raftId, config, data),
                         tls))
                 .setOption(StartupOption.RECOVER)
@@ -242,33 +244,31 @@ public final class RaftNode implements LocalReplica, Routers, AutoCloseable {
         everySecond(new DiskStallDetector(this::logProgress, this::transferLeadership, System::nanoTime));
         everySecond(new MissingAppenderDetector(this::division, membership::stepDown));
         everySecond(() -> unblockElections(division));
-        every(MAJORITY_CHECK_MS, new LostMajorityDetector(this::division, this::isMajority, membership::stepDown));
-        watch.scheduleWithFixedDelay(
-                () -> EarlyElection.endLost(division), FAST_CHECK_MS, FAST_CHECK_MS, TimeUnit.MILLISECONDS);
-        watch.scheduleWithFixedDelay(
-                () -> ApplyThread.wakeIfBehind(division), FAST_CHECK_MS, FAST_CHECK_MS, TimeUnit.MILLISECONDS);
+        Periodic.start(
+                watch,
+                MAJORITY_CHECK_MS,
+                new LostMajorityDetector(this::division, this::isMajority, membership::stepDown));
+        Periodic.start(watch, MAJORITY_CHECK_MS, () -> {
+            // A candidate can also lose to a leader whose vote request never arrived.
+            if (division.getInfo().isCandidate()) {
+                missedSignals.onElection();
+            }
+        });
+        missedSignals.start(division);
         watch.execute(RaftNode::warmUp);
         checkpoints.start();
         if (!isListener) {
-            leaderWatch = new LeaderWatch(
-                    this::division, addresses, leaderContact, electionTimeoutMax, stateMachine::flushApplyBatch);
+            LeaderWatch started = new LeaderWatch(this::division, addresses, leaderContact, electionTimeoutMax, () -> {
+                stateMachine.flushApplyBatch();
+                missedSignals.onElection();
+            });
+            leaderWatch = started;
+            stateMachine.onLeadershipChange(started::onLeadershipChange);
         }
     }
 
     private void everySecond(Runnable periodic) {
-        every(TimeUnit.SECONDS.toMillis(CHECK_SECONDS), periodic);
-    }
-
-    private void every(long millis, Runnable periodic) {
-        Runnable guarded = () -> {
-            try {
-                periodic.run();
-            } catch (RuntimeException e) {
-                // An uncaught exception would cancel the schedule.
-                LOGGER.warn("periodic Raft check failed", e);
-            }
-        };
-        watch.scheduleWithFixedDelay(guarded, millis, millis, TimeUnit.MILLISECONDS);
+        Periodic.start(watch, TimeUnit.SECONDS.toMillis(CHECK_SECONDS), periodic);
     }
 
     private static void unblockElections(RaftServer.Division division) {

@@ -5,6 +5,7 @@ import io.peerlink.server.identity.DataDirectory;
 import io.peerlink.server.raft.HistoryCheck;
 import io.peerlink.server.raft.NetworkDelay;
 import io.peerlink.server.raft.election.LeaderContactTracker;
+import io.peerlink.server.raft.election.VoteRequestInterceptor;
 import io.peerlink.server.raft.replication.CatchUpTracker;
 import io.peerlink.server.raft.replication.CheckpointSender;
 import io.peerlink.server.raft.replication.DurableAckFilter;
@@ -58,6 +59,7 @@ public final class RaftSettings {
      * @param proof confirms leadership with the followers
      * @param positions receives the positions of the followers from the appenders
      * @param onDamage called if a checkpoint is found damaged while it is sent
+     * @param onVoteRequest called before a vote request is handled; must not block
      * @param isTrusted tests the Raft id of a request's sender
      */
     static Parameters parameters(
@@ -72,6 +74,7 @@ public final class RaftSettings {
             TunnelService tunnels,
             Consumer<DamagedFileException> onDamage,
             HistoryCheck history,
+            Runnable onVoteRequest,
             Predicate<String> isTrusted,
             Optional<RouterTls> tls) {
         Parameters parameters = new Parameters();
@@ -89,6 +92,7 @@ public final class RaftSettings {
                         .intercept(new ReplyInterceptor(syncedOnly::onReply))
                         .intercept(new IncomingCheckpoint())
                         .intercept(catchUp)
+                        .intercept(new VoteRequestInterceptor(onVoteRequest))
                         .intercept(new TargetIdInterceptor(raftId, history, isTrusted))
                         .intercept(new ServerProtocolFilter()));
         return parameters;

@@ -105,6 +105,8 @@ public final class ReplicatedStateMachine extends BaseStateMachine implements Ch
     private final ExpeditedRouters expedited = new ExpeditedRouters(System::nanoTime);
     private volatile AppliedState appliedState = AppliedState.NONE;
     private volatile ApplyObserver applyListener = new ApplyObserver() {};
+    private volatile Runnable afterEntry = () -> {};
+    private volatile Runnable onLeadershipChange = () -> {};
 
     /**
      * @param onStorageOpened called before Ratis reads its log and its vote
@@ -188,6 +190,7 @@ public final class ReplicatedStateMachine extends BaseStateMachine implements Ch
             listener.onApplied(result.effects());
             inFlight.written(entry.getStateMachineLogEntry(), result.outcomes());
             waiters.advance(entry.getIndex());
+            afterEntry.run();
             prepared.applied(entry.getStateMachineLogEntry().getLogData().size());
             long nanos = System.nanoTime() - start;
             applyBatcher.applied(nanos);
@@ -205,6 +208,7 @@ public final class ReplicatedStateMachine extends BaseStateMachine implements Ch
     public void notifyTermIndexUpdated(long term, long index) {
         super.notifyTermIndexUpdated(term, index);
         waiters.advance(index);
+        afterEntry.run();
     }
 
     private void publish(StateView view, boolean knowsEpoch) {
@@ -221,6 +225,16 @@ public final class ReplicatedStateMachine extends BaseStateMachine implements Ch
 
     void listen(ApplyObserver observer) {
         applyListener = observer;
+    }
+
+    /** Sets the task that follows each applied entry. It must not block. */
+    void afterEntry(Runnable task) {
+        afterEntry = task;
+    }
+
+    /** Sets the task that runs when a leader becomes known or this router stops leading. It must not block. */
+    void onLeadershipChange(Runnable task) {
+        onLeadershipChange = task;
     }
 
     AppliedWaiters waiters() {
@@ -515,11 +529,13 @@ public final class ReplicatedStateMachine extends BaseStateMachine implements Ch
         flushApplyBatch();
         counts.leaderChanged();
         listener.onLeaderKnown();
+        onLeadershipChange.run();
     }
 
     @Override
     public void notifyNotLeader(Collection<TransactionContext> pendingEntries) {
         listener.onNotLeader();
+        onLeadershipChange.run();
     }
 
     @Override

@@ -10,10 +10,13 @@ import org.apache.ratis.server.RaftServer;
 public final class ApplyThread {
     private ApplyThread() {}
 
-    /** Wakes the apply thread if committed entries are waiting. Call it periodically, from any thread. */
-    public static void wakeIfBehind(RaftServer.Division division) {
-        if (division.getInfo().getLastAppliedIndex() < division.getRaftLog().getLastCommittedIndex()) {
+    /** Wakes the apply thread if committed entries are waiting, and returns true in that case. Any thread may call this. */
+    public static boolean wakeIfBehind(RaftServer.Division division) {
+        boolean behind =
+                division.getInfo().getLastAppliedIndex() < division.getRaftLog().getLastCommittedIndex();
+        if (behind) {
             ((RaftServerImpl) division).getState().notifyStateMachineUpdater();
         }
+        return behind;
     }
 }

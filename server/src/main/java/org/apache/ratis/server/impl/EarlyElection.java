@@ -65,15 +65,19 @@ public final class EarlyElection {
     /**
      * Interrupts a lost election that still waits for a silent router's reply, although this router is a follower again. Ratis 3.3.0 sends
      * its vote to another candidate only after that wait, which can take a full timeout ({@code RaftServerImpl.requestVote} joins the
-     * election's thread). Call it frequently. Thread-safe; acquires the division's lock.
+     * election's thread). Thread-safe; acquires the division's lock.
+     *
+     * @return true if this router is a candidate or recently was one, so that the call must soon be repeated
      */
     // Ratis workaround: withheld-vote
-    public static void endLost(RaftServer.Division division) {
+    public static boolean endLost(RaftServer.Division division) {
         RaftServerImpl server = (RaftServerImpl) division;
         synchronized (server) {
             if (server.getInfo().isFollower() && server.getRole().getRoleElapsedTimeMs() < LOST_MAX_MS) {
                 interruptWaiting(server.getThreadGroup());
+                return true;
             }
+            return server.getInfo().isCandidate();
         }
     }
 

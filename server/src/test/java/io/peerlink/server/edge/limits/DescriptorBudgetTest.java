@@ -33,6 +33,31 @@ final class DescriptorBudgetTest {
     }
 
     @Test
+    void countsRarelyUntilTheConnectionsComeNearTheLimit() {
+        List<Long> counts = new ArrayList<>();
+        DescriptorBudget large = new DescriptorBudget(
+                10_000,
+                200,
+                () -> {
+                    counts.add(now);
+                    now += Duration.ofMillis(5).toNanos();
+                    return others;
+                },
+                () -> now);
+        large.refresh();
+        pass(1);
+        large.refresh();
+        assertThat(counts).hasSize(1);
+
+        for (int i = 0; i < 8_000; i++) {
+            assertThat(large.admit(() -> {})).isPresent();
+        }
+        large.refresh();
+
+        assertThat(counts).hasSize(2);
+    }
+
+    @Test
     void busyConnectionsLeaveTheReserveFree() {
         budget.refresh();
 

@@ -84,6 +84,7 @@ final class RatisTrio implements AutoCloseable {
                 new TunnelService(),
                 damage -> {},
                 Stubs.history(id),
+                () -> {},
                 sender -> true,
                 Optional.empty());
         GrpcConfigKeys.Server.setServicesCustomizer(parameters, (builder, types) -> {

@@ -20,8 +20,10 @@ import java.util.concurrent.Executor;
 
 /** Relays a follower's sessions to the leader until all routers serve, and then ends them gradually. Thread-safe. */
 public final class SessionRelay implements ClientApi, RelayEndpoint.Sessions {
+    public static final long CHECK_MS = 250;
+
     /** This makes 200 per second. */
-    private static final int ENDED_PER_CHECK = 5;
+    private static final int ENDED_PER_CHECK = 50;
 
     private final RelayApi api;
     private final RelayContext relay;
@@ -55,7 +57,7 @@ public final class SessionRelay implements ClientApi, RelayEndpoint.Sessions {
         return new ServedSession(relay.edge(), tunnel, thread, open).start(relay.local(), open.getRequest());
     }
 
-    /** Call it every {@link RelayApi#CHECK_MS}. */
+    /** Call it every {@value #CHECK_MS} ms. */
     public void check() {
         api.checkLeader();
         if (!relayed.isEmpty() && relay.leadership().isServing()) {
