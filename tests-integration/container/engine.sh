@@ -33,6 +33,19 @@ exec $(command -v podman) "\$@"
 END
   chmod +x "$work/bin/podman"
   PATH=$work/bin:$PATH
+  weigh_containers
+}
+
+# By default, all containers together get the CPU share of one thread. Beside other tests, three cold routers then elect no leader.
+weigh_containers() {
+  local threads=8 group=${work##*/}
+  if [ -f /sys/fs/cgroup/cpu/cpu.shares ]; then
+    mkdir "/sys/fs/cgroup/cpu/$group"
+    echo $((threads * 1024)) > "/sys/fs/cgroup/cpu/$group/cpu.shares"
+  elif grep -qsw cpu /sys/fs/cgroup/cgroup.subtree_control; then
+    mkdir "/sys/fs/cgroup/$group"
+    echo $((threads * 100)) > "/sys/fs/cgroup/$group/cpu.weight"
+  fi
 }
 
 stop_engine() {
