@@ -212,9 +212,10 @@ create_class_archives() {
     trap 'rm -rf "$lists" "$staged"' EXIT
     rm -rf "$staged" && mkdir "$staged" || exit
     "${java[@]}" -Djava.io.tmpdir="$lists" -Xlog:disable -XX:DumpLoadedClassList="$lists/loaded" -Dpeerlink.log.command=true \
-      io.peerlink.cli.CdsTrainingRun "$PEERLINK_HOME" "$staged/$archive" || exit
+      io.peerlink.cli.bench.training.CdsTrainingRun "$PEERLINK_HOME" "$staged/$archive" || exit
     # Archiving these lambdas would link many of picocli's classes, and the JVM omits an old class that is linked.
-    grep -v '^@lambda-proxy .*picocli/' "$lists/loaded" > "$lists/archived" || exit
+    # Vert.x and its Netty served the training's WebSocket users. Among the commands, only benchmarks need them.
+    grep -Ev '^@lambda-proxy .*picocli/|(^|[ L])io/(vertx|netty)/' "$lists/loaded" > "$lists/archived" || exit
     "${java[@]}" -Xshare:dump -XX:SharedClassListFile="$lists/archived" -XX:SharedArchiveFile="$staged/peerlink.jsa" || exit
     # A router creates files for its own user only.
     chmod 444 "$staged/peerlink.jsa" "$staged/$archive" || exit

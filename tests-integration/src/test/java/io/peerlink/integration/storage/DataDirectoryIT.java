@@ -10,12 +10,15 @@ import io.peerlink.integration.support.Clusters;
 import io.peerlink.integration.support.Distribution;
 import io.peerlink.integration.support.RouterProcesses;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -111,6 +114,26 @@ final class DataDirectoryIT {
             assertThat(Files.getPosixFilePermissions(Distribution.home().resolve("lib/" + archive)))
                     .as("%s is readable by every user", archive)
                     .contains(PosixFilePermission.OTHERS_READ);
+        }
+    }
+
+    @Test
+    void theRoutersArchiveHoldsTheClassesOfAChatLogin() throws Exception {
+        Distribution.requireReleaseArtifacts();
+        Path listing = scratch.resolve("listing");
+        ProcessBuilder jvm = new ProcessBuilder(
+                Distribution.home().resolve("bin/peerlink-server").toString());
+        jvm.environment().put("PEERLINK_JAVA_OPTS", "-XX:+PrintSharedArchiveAndExit");
+
+        jvm.redirectErrorStream(true).redirectOutput(listing.toFile()).start().waitFor();
+
+        try (Stream<String> lines = Files.lines(listing, StandardCharsets.ISO_8859_1)) {
+            Set<String> words =
+                    lines.flatMap(line -> Stream.of(line.split(" "))).collect(Collectors.toSet());
+            assertThat(List.of(
+                            "com.nimbusds.jose.crypto.MACVerifier",
+                            "io.peerlink.server.edge.web.routes.websocket.FrameJson"))
+                    .allMatch(words::contains, "is in the archive");
         }
     }
 

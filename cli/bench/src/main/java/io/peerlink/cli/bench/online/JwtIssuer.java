@@ -16,7 +16,7 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
 /** Signs the users' JWTs with a random HS256 secret, which the routers read from a temporary file. Not thread-safe. */
-final class JwtIssuer {
+public final class JwtIssuer {
     private static final String ALGORITHM = "HmacSHA256";
     private static final int SECRET_BYTES = 32;
     private static final Duration VALID = Duration.ofDays(1);
@@ -24,7 +24,7 @@ final class JwtIssuer {
     private final byte[] secret;
     private final Mac mac;
 
-    JwtIssuer() {
+    public JwtIssuer() {
         byte[] random = new byte[SECRET_BYTES];
         new SecureRandom().nextBytes(random);
         secret = bytes(HexFormat.of().formatHex(random));
@@ -37,13 +37,13 @@ final class JwtIssuer {
     }
 
     /** Writes the secret to the directory, and returns the configuration with which a router trusts this issuer. */
-    String install(Path directory) throws IOException {
+    public String install(Path directory) throws IOException {
         Path file = Files.write(OwnerOnly.file(directory.resolve("jwt-secret")), secret);
         return "access.issuers = [ { name = bench, iss = bench, audience = peerlink, algorithms = [HS256], secret-file = \""
                 + file.toAbsolutePath() + "\" } ]\n";
     }
 
-    String tokenOf(String name) {
+    public String tokenOf(String name) {
         JsonObject claims = new JsonObject();
         claims.addProperty("iss", "bench");
         claims.addProperty("aud", "peerlink");

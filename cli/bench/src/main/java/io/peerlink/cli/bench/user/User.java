@@ -94,6 +94,13 @@ public final class User {
         }
     }
 
+    /** Sends a ping now, unless the user is offline. */
+    public void ping() {
+        if (current != null && current.attached) {
+            current.link.send(PING);
+        }
+    }
+
     private void flushIfAttached() {
         if (current != null && current.attached) {
             current.flush();

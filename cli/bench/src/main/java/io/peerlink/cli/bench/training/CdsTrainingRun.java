@@ -1,5 +1,7 @@
-package io.peerlink.cli;
+package io.peerlink.cli.bench.training;
 
+import io.peerlink.cli.PeerLinkCli;
+import io.peerlink.cli.bench.online.JwtIssuer;
 import io.peerlink.cli.local.LocalCluster;
 import io.peerlink.cli.local.LocalRouter;
 import io.peerlink.cli.local.Polling;
@@ -22,7 +24,7 @@ import java.util.concurrent.CompletableFuture;
 /**
  * The training run for class data sharing (JEP 310 and 350), which {@code peerlink-server optimize} executes.
  *
- * <p>It starts a cluster, sends a message and stops, so that the JVM can archive the loaded classes. Routers and
+ * <p>It starts a cluster, serves a few gRPC and WebSocket clients, and stops, so that the JVM can archive the loaded classes. Routers and
  * commands that start from the archive need about half the CPU time to start.
  *
  * <p>If the router's archive is an AOT cache (JEP 483 and 515), the cluster also carries load, so that the cache holds method profiles.
@@ -33,6 +35,13 @@ public final class CdsTrainingRun {
 
     /** A JVM that records its classes runs slowly. On a busy machine, the default timeouts let no election finish. */
     private static final String PATIENT_ELECTIONS = "raft { election-timeout-min = 3s, election-timeout-max = 6s }";
+
+    /** All users share one address. These limits are high instead of off, so that the routers still run their checks. */
+    private static final String HIGH_LIMITS = """
+            limits.sends-per-second = 10000000
+            connections { per-address = 1000000, unattached-per-address = 1000000 }
+            connections { new-per-second = 1000000, unattached-per-minute = 1000000 }
+            """;
 
     private CdsTrainingRun() {}
 
@@ -49,17 +58,20 @@ public final class CdsTrainingRun {
         String compilers = aot ? "" : "-XX:TieredStopAtLevel=1";
         RouterPlacement archiving = withOptions(compilers + " -Xlog:disable " + options);
         RouterPlacement other = withOptions(compilers);
+        JwtIssuer issuer = new JwtIssuer();
         LocalCluster cluster = LocalCluster.prepare(
                         Path.of(args[0]),
                         directory,
                         List.of(archiving, other, other),
-                        "limits.sends-per-second = 10000000\n" + PATIENT_ELECTIONS)
+                        issuer.install(directory) + HIGH_LIMITS + PATIENT_ELECTIONS)
                 .withWeb();
         try (cluster) {
             cluster.start();
             exercise(cluster, directory);
             if (aot) {
-                runLoads(cluster);
+                runLoads(cluster, issuer);
+            } else {
+                loadChatClasses(cluster, issuer);
             }
             cluster.stop();
         }
@@ -74,14 +86,35 @@ public final class CdsTrainingRun {
                 RouterPlacement.LOOPBACK.host(), List.of(), Map.of("PEERLINK_JAVA_OPTS", javaOptions));
     }
 
-    /** Runs loads with large and small log entries. The recording router is first the leader, and then a follower. */
-    private static void runLoads(LocalCluster cluster) throws InterruptedException {
+    /** Runs gRPC loads with large and small log entries, and chat. The recording router is first the leader, and then a follower. */
+    private static void runLoads(LocalCluster cluster, JwtIssuer issuer) throws InterruptedException {
         ClusterAdmin admin = new ClusterAdmin(cluster.servers(), TIMEOUT);
-        bench(cluster, "deliver", "10s");
-        bench(cluster, "mesh", "15s");
-        Polling.until(
-                "a new leader", TIMEOUT, () -> tryMakeLeader(cluster.routers().get(1), admin));
         bench(cluster, "deliver", "5s");
+        bench(cluster, "mesh", "10s");
+        try (ChatLoad load = new ChatLoad(issuer, TIMEOUT)) {
+            load.logIn(chatAddresses(cluster), Duration.ofSeconds(4));
+            load.chat(Duration.ofSeconds(4));
+            Polling.until(
+                    "a new leader",
+                    TIMEOUT,
+                    () -> tryMakeLeader(cluster.routers().get(1), admin));
+            load.logIn(chatAddresses(cluster), Duration.ofSeconds(2));
+            load.chat(Duration.ofSeconds(3));
+        }
+        bench(cluster, "deliver", "3s");
+    }
+
+    private static void loadChatClasses(LocalCluster cluster, JwtIssuer issuer) throws InterruptedException {
+        try (ChatLoad load = new ChatLoad(issuer, TIMEOUT)) {
+            load.logIn(List.of(cluster.routers().get(0).webAddress()), Duration.ZERO);
+            load.chat(Duration.ofMillis(500));
+        }
+    }
+
+    /** The recording router gets three of four users. The others are on a router that always follows. */
+    private static List<String> chatAddresses(LocalCluster cluster) {
+        String recording = cluster.routers().get(0).webAddress();
+        return List.of(recording, recording, recording, cluster.routers().get(2).webAddress());
     }
 
     /** The exit code is ignored, because a load that a slow machine does not complete still yields profiles. */
