@@ -42,8 +42,6 @@ final class LiveStream implements Connection.Events {
     private static final Metadata.Key<String> TOKEN =
             Metadata.Key.of("peerlink-session", Metadata.ASCII_STRING_MARSHALLER);
     private static final Logger LOGGER = LoggerFactory.getLogger(LiveStream.class);
-    /** Routers close a connection that sends nothing for 40 s, and their own pings can queue behind a download. */
-    private static final long KEEP_ALIVE_NANOS = 10_000_000_000L;
 
     /** After this many frames, the stream yields to the session thread's other tasks. */
     private static final int FRAMES_PER_TURN = 16;
@@ -252,7 +250,7 @@ final class LiveStream implements Connection.Events {
                 return;
             }
         }
-        if (now - connection.sentNanos() > KEEP_ALIVE_NANOS) {
+        if (now - connection.sentNanos() > liveness.keepAliveNanos()) {
             send(ClientFrame.newBuilder().setPing(Ping.newBuilder().setNonce(++pings)));
         }
         bypass |= liveness.isSlow();

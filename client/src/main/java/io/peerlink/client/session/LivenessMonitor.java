@@ -33,6 +33,10 @@ final class LivenessMonitor {
 
     private static final long LATE_PONG_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
+    private static final long KEEP_ALIVE_NANOS_MIN = TimeUnit.SECONDS.toNanos(10);
+    /** Routers close a connection that sends nothing for 40 s, and their own pings can queue behind a download. */
+    private static final long KEEP_ALIVE_NANOS_MAX = TimeUnit.SECONDS.toNanos(30);
+
     private final long timeoutNanos;
     private final long silenceLimitNanos;
     private long idlePingNanos;
@@ -64,6 +68,11 @@ final class LivenessMonitor {
     /** Sets the router's ping interval for idle sessions. */
     void setIdlePingNanos(long nanos) {
         idlePingNanos = nanos;
+    }
+
+    /** Returns how long the session may send nothing, even while frames arrive. */
+    long keepAliveNanos() {
+        return Math.max(KEEP_ALIVE_NANOS_MIN, Math.min(KEEP_ALIVE_NANOS_MAX, idlePingNanos));
     }
 
     /** Records that outcomes arrived. */

@@ -3,6 +3,7 @@ package io.peerlink.client.session;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.peerlink.client.session.LivenessMonitor.Verdict;
+import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 class LivenessMonitorTest {
@@ -86,6 +87,15 @@ class LivenessMonitorTest {
 
         assertThat(next(0, false)).isEqualTo(Verdict.PING);
         assertThat(now).isEqualTo(8_100);
+    }
+
+    @Test
+    void keepAliveFollowsTheRoutersIntervalButPrecedesItsTimeout() {
+        assertThat(Duration.ofNanos(liveness.keepAliveNanos())).hasSeconds(10);
+        liveness.setIdlePingNanos(Duration.ofSeconds(25).toNanos());
+        assertThat(Duration.ofNanos(liveness.keepAliveNanos())).hasSeconds(25);
+        liveness.setIdlePingNanos(Duration.ofSeconds(40).toNanos());
+        assertThat(Duration.ofNanos(liveness.keepAliveNanos())).hasSeconds(30);
     }
 
     @Test

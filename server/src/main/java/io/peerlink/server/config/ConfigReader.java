@@ -281,6 +281,7 @@ final class ConfigReader {
                 (int) bytes("connections.header-bytes", KIB, MIB),
                 duration("connections.handshake-timeout", Duration.ofMillis(100), Duration.ofMinutes(5)),
                 duration("connections.idle", Duration.ofSeconds(1), Duration.ofDays(365)),
+                duration("connections.idle-ping-interval", Duration.ZERO, Duration.ofSeconds(40)),
                 duration("connections.age", Duration.ofSeconds(1), Duration.ofDays(365)),
                 addressRanges("connections.trusted-proxies"),
                 value("connections.proxy-protocol", key -> StrictValues.flag(config, key), false, "true or false"));

@@ -357,6 +357,7 @@ public record ServerConfig(
      * @param headerBytes the size of a call's headers
      * @param handshakeTimeout the time allowed for the TLS and HTTP/2 handshakes
      * @param idle how long a connection may have no call
+     * @param idlePingInterval the longest ping interval that a crowded router asks of idle clients; zero to ask for none
      * @param age the connection age at which a client must reconnect
      * @param trustedProxies load balancers that may report a client's real address
      * @param proxyProtocol whether they report it on the gRPC port, with the PROXY protocol
@@ -374,6 +375,7 @@ public record ServerConfig(
             int headerBytes,
             Duration handshakeTimeout,
             Duration idle,
+            Duration idlePingInterval,
             Duration age,
             List<AddressRange> trustedProxies,
             boolean proxyProtocol) {}

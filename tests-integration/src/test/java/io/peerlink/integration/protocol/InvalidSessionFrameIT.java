@@ -110,7 +110,15 @@ final class InvalidSessionFrameIT {
             })
     void badNamesAreRefusedEverywhere(String name) {
         try (RawSession session = RAW_CLIENTS.open()) {
-            session.send(Frames.hello(name)).assertEndsWith(ErrorCode.BAD_NAME);
+            session.send(Frames.hello(name));
+            if (name.isEmpty()) {
+                // Only a token can stand in for the name.
+                assertThat(session.next().hasChallenge()).isTrue();
+                session.send(ClientFrame.newBuilder()
+                        .setAttach(Attach.getDefaultInstance())
+                        .build());
+            }
+            session.assertEndsWith(ErrorCode.BAD_NAME);
         }
         try (RawSession session = RAW_CLIENTS.attached()) {
             session.assertRefused(requests(1, Frames.send(name, "x")), ErrorCode.BAD_NAME);

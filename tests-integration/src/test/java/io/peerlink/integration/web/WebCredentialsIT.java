@@ -136,6 +136,9 @@ final class WebCredentialsIT {
         try (WebSocketClient session = web.as(token).attach(name)) {
             session.expectError(token.isEmpty() ? "BAD_KEY" : "BAD_TOKEN");
         }
+        try (WebSocketClient nameless = web.as(token).attach("")) {
+            nameless.expectError(token.isEmpty() ? "BAD_NAME" : "BAD_TOKEN");
+        }
     }
 
     @Test
@@ -164,8 +167,11 @@ final class WebCredentialsIT {
         if (!scope.equals("receive")) {
             assertThat(limited.get("/v1/inbox").body()).doesNotContain("secret");
             limited.post("/v1/inbox/ack", "{'cursor':'" + cursor + "'}").expect(403, "NOT_PERMITTED");
-            try (WebSocketClient session = limited.attach(name)) {
-                session.expect("attached");
+            try (WebSocketClient session = limited.attach("")) {
+                JsonObject attached = session.expect("attached");
+                assertThat(attached.get("name").getAsString()).isEqualTo(name);
+                assertThat(attached.get("scopes"))
+                        .isEqualTo(limited.get("/v1/me").json().get("scopes"));
                 session.send("{'subscribe':{'credit':10}}");
                 session.expectError("NOT_PERMITTED");
             }

@@ -156,6 +156,20 @@ final class WebLimitsIT {
     }
 
     @Test
+    void sessionsWithoutANameInHelloCountForTheirPeer() {
+        WebClient fay = web.register("fay");
+        try (WebSocketClient first = fay.attach("");
+                WebSocketClient second = fay.attach("")) {
+            first.expect("attached");
+            second.expect("attached");
+
+            try (WebSocketClient third = fay.attach("")) {
+                third.expectError("TOO_MANY_SESSIONS");
+            }
+        }
+    }
+
+    @Test
     void requestsAreRateLimited() {
         WebClient eve = web.register("eve");
 

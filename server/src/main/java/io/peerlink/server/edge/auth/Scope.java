@@ -3,6 +3,7 @@ package io.peerlink.server.edge.auth;
 import io.peerlink.protocol.v1.TokenScope;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
 
 /** A permission of an API token or a JWT. A set of scopes is stored as a bit set, so the bits are permanent. */
 public enum Scope {
@@ -50,6 +51,14 @@ public enum Scope {
                 .filter(scope -> scope.wire == wire)
                 .mapToInt(scope -> scope.bit)
                 .sum();
+    }
+
+    /** Converts a bit set to the names that the HTTP API uses. */
+    public static List<String> names(int scopes) {
+        return Arrays.stream(values())
+                .filter(scope -> scope.isIn(scopes))
+                .map(scope -> scope.name().toLowerCase(Locale.ROOT))
+                .toList();
     }
 
     /** Converts a bit set to the public protocol's list of scopes. */

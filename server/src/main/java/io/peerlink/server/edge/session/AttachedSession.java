@@ -133,7 +133,7 @@ final class AttachedSession implements DeliverySink {
             case CREDIT -> onCredit(frame.getCredit());
             case CURSOR_ACK -> onCursorAck(frame.getCursorAck());
             case DETACH -> detach(frame.getDetach().getForgetIncarnation());
-            case PING -> writer.pong(frame.getPing(), context.sessions().idlePingMs());
+            case PING -> writer.pong(frame.getPing(), context.idlePingMs());
             case HELLO, ATTACH, KIND_NOT_SET ->
                 throw new IllegalStateException("PeerStream handles " + frame.getKindCase());
         }

@@ -48,4 +48,9 @@ public record EdgeContext(
         Executor work,
         Executor queries,
         ScheduledExecutorService timer,
-        RandomGenerator random) {}
+        RandomGenerator random) {
+    /** Returns the time until an idle client's next ping, or 0 to leave it to the client. */
+    int idlePingMs() {
+        return IdlePings.intervalMs(sessions.size(), config.connections().idlePingInterval(), random);
+    }
+}

@@ -12,6 +12,7 @@ import io.peerlink.protocol.v1.RouterFrame;
 import io.peerlink.server.edge.AttachLimit;
 import io.peerlink.server.edge.auth.AttachProof;
 import io.peerlink.server.edge.auth.Principal;
+import io.peerlink.server.edge.auth.Scope;
 import io.peerlink.server.edge.protocol.ErrorMapper;
 import io.peerlink.server.edge.protocol.FrameMapper;
 import io.peerlink.server.edge.protocol.Names;
@@ -91,7 +92,7 @@ public final class PeerStream implements SessionCallbacks {
                 if (now instanceof StreamState.Open open) {
                     open.session().onFrame(frame);
                 } else if (frame.hasPing() && unattachedPings++ < UNATTACHED_PINGS_MAX) {
-                    writer.pong(frame.getPing(), context.sessions().idlePingMs());
+                    writer.pong(frame.getPing(), context.idlePingMs());
                     writer.requestNext();
                 } else {
                     violation("send Hello and Attach before " + frame.getKindCase());
@@ -113,7 +114,8 @@ public final class PeerStream implements SessionCallbacks {
                     "use a client of that version"));
             return;
         }
-        Optional<String> name = Names.canonical(hello.getName());
+        // Without a name, the token in Attach identifies the peer.
+        Optional<String> name = hello.getName().isEmpty() ? Optional.of("") : Names.canonical(hello.getName());
         if (name.isEmpty()) {
             end(ErrorMapper.error(Rejection.BAD_NAME));
             return;
@@ -175,14 +177,15 @@ public final class PeerStream implements SessionCallbacks {
             violation("Attach must follow the Challenge, once");
             return;
         }
-        if (!context.sessions().hasRoom(new SessionKey(awaiting.proof().name(), attach.getResumeIncarnation()))) {
-            endAsFull();
+        String name = awaiting.proof().name();
+        if (name.isEmpty() && attach.getToken().isEmpty()) {
+            end(ErrorMapper.error(
+                    ErrorCode.BAD_NAME, "only an attach with a token may omit the name", "set the name in Hello"));
             return;
         }
-        // A resuming session may replace itself, so it is exempt from this check.
-        if (attach.getResumeIncarnation() == 0
-                && !context.sessions().hasRoomFor(awaiting.proof().name())) {
-            end(context.sessions().tooMany());
+        // Whether a resuming session replaces itself depends on its name.
+        boolean decidable = !name.isEmpty() || attach.getResumeIncarnation() == 0;
+        if (decidable && !requireRoom(name, attach)) {
             return;
         }
         if (transition(now, new StreamState.Proving(awaiting.proof()))) {
@@ -192,6 +195,20 @@ public final class PeerStream implements SessionCallbacks {
                 end(ErrorMapper.error(ErrorCode.OVERLOADED, "too many clients are attaching", "try again"));
             }
         }
+    }
+
+    /** Ends the stream and returns false if the router or the peer has too many sessions. */
+    private boolean requireRoom(String name, Attach attach) {
+        if (!context.sessions().hasRoom(new SessionKey(name, attach.getResumeIncarnation()))) {
+            endAsFull();
+            return false;
+        }
+        // A resuming session may replace itself, so it is exempt from this check.
+        if (attach.getResumeIncarnation() == 0 && !context.sessions().hasRoomFor(name)) {
+            end(context.sessions().tooMany());
+            return false;
+        }
+        return true;
     }
 
     private void endAsFull() {
@@ -244,16 +261,21 @@ public final class PeerStream implements SessionCallbacks {
     }
 
     private CompletableFuture<Principal> authenticate(String name, Attach attach) {
+        Optional<String> expected = name.isEmpty() ? Optional.empty() : Optional.of(name);
         if (jwts.handles(attach.getToken())) {
-            return jwts.authenticate(attach.getToken(), Optional.of(name), attach.getInviteCodeBytes(), remote);
+            return jwts.authenticate(attach.getToken(), expected, attach.getInviteCodeBytes(), remote);
         }
         return context.tokens()
                 .verify(attach.getToken(), context.batcher().clockMs(), context.work())
-                .thenApply(holder -> holder.filter(caller -> caller.peer().equals(name))
+                .thenApply(holder -> holder.filter(
+                                caller -> expected.map(caller.peer()::equals).orElse(true))
                         .orElseThrow(() -> new RouterException(mapper.error(Rejection.BAD_TOKEN))));
     }
 
     private void onAuthenticated(StreamState.AwaitingLeader waiting, Principal caller) {
+        if (waiting.name().isEmpty() && !requireRoom(caller.peer(), waiting.attach())) {
+            return;
+        }
         // Attaches share a log entry, so a burst would pass a mere check before any of its sessions counts.
         if (!context.sessions()
                 .reserve(new SessionKey(caller.peer(), waiting.attach().getResumeIncarnation()))) {
@@ -340,17 +362,19 @@ public final class PeerStream implements SessionCallbacks {
         }
         context.sessions().agents().attached(key.peer(), key.incarnation(), agent);
         writer.write(RouterFrame.newBuilder()
-                .setAttached(attachedFrame(opened, token))
+                .setAttached(attachedFrame(opened, before.caller(), token))
                 .build());
         writer.requestNext();
     }
 
-    private Attached attachedFrame(Outcome.SessionOpened opened, String token) {
+    private Attached attachedFrame(Outcome.SessionOpened opened, Principal caller, String token) {
         var limits = context.config().limits();
         String self = context.config().routerId();
         // Before log format 15, the leader logs only its own attaches.
         boolean proposed = !opened.leader().isEmpty();
         return Attached.newBuilder()
+                .setName(caller.peer())
+                .addAllScopes(Scope.names(caller.scopes()))
                 .setIncarnation(opened.incarnation())
                 .setLastSequence(opened.lastSequence())
                 .setCursor(opened.cursor())
@@ -364,7 +388,7 @@ public final class PeerStream implements SessionCallbacks {
                 .setUnsettledRequestsMax(limits.unsettledRequests())
                 .setTtlMsMax(limits.ttl().toMillis())
                 .setRegistered(registered)
-                .setIdlePingMs(context.sessions().idlePingMs())
+                .setIdlePingMs(context.idlePingMs())
                 .setSupportedFormat(Formats.NEWEST)
                 .addAllRouterAddresses(context.members().get())
                 .build();

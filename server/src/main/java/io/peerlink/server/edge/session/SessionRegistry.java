@@ -24,9 +24,6 @@ import org.jspecify.annotations.Nullable;
  * peer. Thread-safe. This object's lock makes the check of a limit and the addition one step.
  */
 public final class SessionRegistry {
-    private static final int IDLE_PING_MS_MIN = 1_000;
-    private static final int IDLE_PING_MS_MAX = 10_000;
-
     private static final int TOKEN_LENGTH_MAX = 128;
 
     private final String routerId;
@@ -256,12 +253,6 @@ public final class SessionRegistry {
     /** Ends the sessions whose API token or JWT has expired. */
     public void endExpired(long nowMs) {
         holders.endExpired(nowMs);
-    }
-
-    /** Returns the ping interval for idle clients, or 0 for their own. A millisecond per session makes 1,000 pings per second in total. */
-    int idlePingMs() {
-        int sessions = size();
-        return sessions < IDLE_PING_MS_MIN ? 0 : Math.min(sessions, IDLE_PING_MS_MAX);
     }
 
     public int size() {

@@ -15,7 +15,7 @@ sealed interface StreamState {
     /** The proof is being verified. No further frame is read until the session is attached. */
     record Proving(AttachProof proof) implements StreamState {}
 
-    /** The signature, if any, is valid, and the stream waits until a leader is known. */
+    /** The signature, if any, is valid, and the stream waits until a leader is known. The name is empty if Hello had none. */
     record AwaitingLeader(String name, Attach attach) implements StreamState {}
 
     /** The session is being opened through the log, and holds a reserved slot. */

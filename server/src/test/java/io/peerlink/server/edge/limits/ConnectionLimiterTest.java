@@ -34,6 +34,7 @@ final class ConnectionLimiterTest {
                 second,
                 second,
                 second,
+                second,
                 Stream.of(proxies)
                         .map(text -> AddressRange.parse(text).orElseThrow())
                         .toList(),

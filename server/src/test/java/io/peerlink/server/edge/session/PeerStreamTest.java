@@ -33,9 +33,7 @@ import java.security.KeyPairGenerator;
 import java.security.Signature;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
@@ -114,11 +112,25 @@ final class PeerStreamTest extends EdgeFixture {
         await().until(() -> client.sent.size() == 2);
         Attached attached = client.sent.get(1).getAttached();
         assertThat(attached.getRegistered()).isTrue();
+        assertThat(attached.getName()).isEqualTo("alice");
+        assertThat(attached.getScopesList()).containsExactly("send", "receive", "manage");
         assertThat(attached.getIncarnation()).isEqualTo(3);
         assertThat(attached.getTerm()).isEqualTo(7);
         assertThat(attached.getRouterAddressesList())
                 .as("the current members, not the configured ones")
                 .containsExactly("n4:7401");
+    }
+
+    @Test
+    void aKeyNeedsANameInHello() throws Exception {
+        stream.onFrame(ClientFrame.newBuilder()
+                .setHello(Hello.newBuilder().setProtocolVersion(1))
+                .build());
+        assertThat(errors()).isEmpty();
+
+        register();
+
+        assertThat(errors().get(0).getCode()).isEqualTo(ErrorCode.BAD_NAME);
     }
 
     @Test
@@ -341,17 +353,14 @@ final class PeerStreamTest extends EdgeFixture {
     }
 
     @Test
-    void idlePingIntervalGrowsWithTheSessions() {
-        Map<Integer, Integer> intervals = new HashMap<>();
-        for (int count = 1; count <= 11_000; count++) {
+    void aCrowdedRouterAsksForRarePings() {
+        for (int count = 1; count <= 3_000; count++) {
             context.sessions().add(new SessionRegistry.SessionKey("user-" + count, 1), stream);
-            intervals.put(count, context.sessions().idlePingMs());
         }
         stream.onFrame(
                 ClientFrame.newBuilder().setPing(Ping.getDefaultInstance()).build());
 
-        assertThat(intervals).containsAllEntriesOf(Map.of(999, 0, 1_000, 1_000, 9_000, 9_000, 11_000, 10_000));
-        assertThat(client.sent.get(0).getPong().getIdlePingMs()).isEqualTo(10_000);
+        assertThat(client.sent.get(0).getPong().getIdlePingMs()).isBetween(20_000, 25_000);
     }
 
     @Test

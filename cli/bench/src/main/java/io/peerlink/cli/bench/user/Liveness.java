@@ -9,6 +9,7 @@ final class Liveness {
 
     private static final int SILENCE_TIMEOUT_MS = 5_000;
     private static final int BUSY_PING_INTERVAL_MS = 20_000;
+    private static final int IDLE_PING_INTERVAL_MAX_MS = 40_000;
     private static final int FACTOR_MAX = 64;
     private static final int PROMPT_INTERVALS_PER_HALVING = 60;
 
@@ -47,7 +48,7 @@ final class Liveness {
             return Action.DEAD;
         }
         sincePingMs += INTERVAL_MS;
-        boolean resting = !awaitsPong && sincePingMs < Math.min(idlePingMs, BUSY_PING_INTERVAL_MS);
+        boolean resting = !awaitsPong && sincePingMs < Math.min(idlePingMs, IDLE_PING_INTERVAL_MAX_MS);
         if (!resting) {
             silentMs += INTERVAL_MS;
         }

@@ -14,7 +14,7 @@ final class LivenessTest {
 
     @Test
     void anIdleUserPingsAtTheRoutersInterval() {
-        assertThat(answeredPingsInAMinute(15_000)).isEqualTo(4);
+        assertThat(answeredPingsInAMinute(25_000)).isEqualTo(2);
     }
 
     @Test

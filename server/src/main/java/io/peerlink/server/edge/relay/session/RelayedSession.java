@@ -324,7 +324,9 @@ final class RelayedSession implements SessionCallbacks {
             }
             if (frame.hasAttached()) {
                 attachTimeout.cancel(false);
-                peer = Names.canonical(hello().getName());
+                // An older leader reports no name, but requires one in Hello.
+                peer = Names.canonical(
+                        hello().getName().isEmpty() ? frame.getAttached().getName() : hello().getName());
                 peer.ifPresent(name -> edge.limits().connections().attached(transport.remoteAddress(), name));
             }
             unread += CreditWindow.cost(data);

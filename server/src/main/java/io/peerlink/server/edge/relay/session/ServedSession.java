@@ -9,7 +9,6 @@ import io.peerlink.server.edge.ConnectionCloseReason;
 import io.peerlink.server.edge.api.AdapterContext;
 import io.peerlink.server.edge.api.ClientApi;
 import io.peerlink.server.edge.limits.InboundBufferLimiter;
-import io.peerlink.server.edge.protocol.Names;
 import io.peerlink.server.edge.relay.CreditWindow;
 import io.peerlink.server.edge.relay.Envelopes;
 import io.peerlink.server.edge.relay.Served;
@@ -40,7 +39,6 @@ final class ServedSession implements Served, SessionTransport {
     private final Queue<ByteString> frames = new ArrayDeque<>();
     private final InboundBufferLimiter.Connection memory;
 
-    private volatile String name = "";
     private volatile Optional<String> peer = Optional.empty();
     private @Nullable SessionCallbacks session;
 
@@ -64,7 +62,6 @@ final class ServedSession implements Served, SessionTransport {
     ServedSession start(ClientApi local, ByteString first) {
         try {
             ClientFrame hello = Envelopes.parse(ClientFrame.parser(), first);
-            name = hello.getHello().getName();
             session = local.openSession(this);
             session.onFrame(hello);
             return this;
@@ -137,7 +134,7 @@ final class ServedSession implements Served, SessionTransport {
     @Override
     public void write(RouterFrame frame) {
         if (frame.hasAttached()) {
-            peer = Names.canonical(name);
+            peer = Optional.of(frame.getAttached().getName());
         }
         window.send(tunnel, frame.toByteString());
     }

@@ -5,12 +5,15 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelInitializer;
+import io.netty.channel.EventLoop;
 import io.peerlink.server.edge.api.AdapterContext;
 import io.peerlink.server.edge.limits.AcceptPacer;
 import io.vertx.core.impl.transports.NioTransport;
 import io.vertx.core.net.TcpConfig;
 import io.vertx.core.transport.Transport;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
@@ -26,6 +29,7 @@ public final class ConnectionAcceptor extends NioTransport implements Transport 
     private final AdapterContext context;
     private final Executor handshakes;
     private final List<Channel> listening = new CopyOnWriteArrayList<>();
+    private final Map<EventLoop, ConnectionSweep> sweeps = new ConcurrentHashMap<>();
 
     /** @param handshakes the threads that compute TLS handshakes */
     public ConnectionAcceptor(AdapterContext context, Executor handshakes) {
@@ -45,6 +49,11 @@ public final class ConnectionAcceptor extends NioTransport implements Transport 
                                 new AcceptPacer(port.eventLoop(), port.config()::setAutoRead, handshakes)));
             }
         });
+    }
+
+    private ConnectionSweep sweepOf(EventLoop loop) {
+        return sweeps.computeIfAbsent(
+                loop, any -> new ConnectionSweep(loop, context.config().connections()));
     }
 
     /** Closes the port, but not its connections. */
@@ -82,7 +91,7 @@ public final class ConnectionAcceptor extends NioTransport implements Transport 
         @Override
         public void channelRead(ChannelHandlerContext listener, Object accepted) {
             Channel channel = (Channel) accepted;
-            if (!WebConnection.admit(context, channel)) {
+            if (!WebConnection.admit(context, channel, ConnectionAcceptor.this::sweepOf)) {
                 channel.unsafe().closeForcibly();
                 return;
             }

@@ -6,6 +6,7 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelOutboundBuffer;
+import io.netty.channel.EventLoop;
 import io.netty.channel.nio.AbstractNioChannel;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.util.AttributeKey;
@@ -28,6 +29,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,7 +47,7 @@ public final class WebConnection extends ChannelInboundHandlerAdapter implements
     /** How long a closing TLS connection waits for a client that reads nothing. Netty's 3 s would outlast the stop of the web port. */
     private static final Duration CLOSE_NOTIFY_TIMEOUT = Duration.ofSeconds(1);
 
-    /** The duration of three heartbeats. */
+    /** Longer than the intervals of heartbeats and pings. */
     private static final Duration STREAM_SILENCE_MAX = Duration.ofMinutes(1);
     /** Each byte of a body or a stream postpones the deadline by this much, so 1,000 bytes per second keep it open. */
     private static final long NANOS_PER_RECEIVED_BYTE = 1_000_000;
@@ -55,6 +57,7 @@ public final class WebConnection extends ChannelInboundHandlerAdapter implements
     private final Channel channel;
     private final InetSocketAddress remote;
     private final InboundBufferLimiter.Connection budget;
+    private final Function<EventLoop, ConnectionSweep> sweeps;
     private final long retireAtNanos;
     private volatile @Nullable String peer;
     /** The client of the current request; null after a limit refused it. It differs from {@link #remote} behind a proxy. */
@@ -71,6 +74,11 @@ public final class WebConnection extends ChannelInboundHandlerAdapter implements
     private long holdingSinceNanos;
     private Runnable onWritabilityChanged = () -> {};
     private Runnable onBytes = () -> {};
+    private Runnable onSilence = () -> {};
+    private long silenceIntervalNanos = Long.MAX_VALUE;
+    /** On the event loop's clock: when bytes last arrived, or {@link #onSilence} last ran. */
+    private long silentSinceNanos;
+
     private @Nullable ByteString channelBinding;
 
     private enum Phase {
@@ -81,11 +89,16 @@ public final class WebConnection extends ChannelInboundHandlerAdapter implements
         STREAMING
     }
 
-    private WebConnection(AdapterContext context, Channel channel, InetSocketAddress remote) {
+    private WebConnection(
+            AdapterContext context,
+            Channel channel,
+            InetSocketAddress remote,
+            Function<EventLoop, ConnectionSweep> sweeps) {
         this.context = context;
         this.limits = context.config().connections();
         this.channel = channel;
         this.remote = remote;
+        this.sweeps = sweeps;
         this.client = remote;
         this.budget = context.limits()
                 .buffers()
@@ -96,11 +109,11 @@ public final class WebConnection extends ChannelInboundHandlerAdapter implements
     }
 
     /** Installs the handler on an accepted channel, or returns false if a limit refuses the connection. */
-    static boolean admit(AdapterContext context, Channel channel) {
+    static boolean admit(AdapterContext context, Channel channel, Function<EventLoop, ConnectionSweep> sweeps) {
         if (!(channel.remoteAddress() instanceof InetSocketAddress remote)) {
             return false;
         }
-        WebConnection connection = new WebConnection(context, channel, remote);
+        WebConnection connection = new WebConnection(context, channel, remote, sweeps);
         Optional<ConnectionCloseReason> refusal =
                 context.limits().connections().admit(remote, () -> connection.abort(ConnectionCloseReason.UNATTACHED));
         if (refusal.isPresent()) {
@@ -163,11 +176,10 @@ public final class WebConnection extends ChannelInboundHandlerAdapter implements
 
     @Override
     public void channelActive(ChannelHandlerContext handler) {
-        long period =
-                Math.min(limits.handshakeTimeout().toNanos(), limits.idle().toNanos()) / 4;
-        var timer =
-                channel.eventLoop().scheduleWithFixedDelay(this::checkDeadlines, period, period, TimeUnit.NANOSECONDS);
-        channel.closeFuture().addListener(closed -> timer.cancel(false));
+        ConnectionSweep sweep = sweeps.apply(channel.eventLoop());
+        Runnable check = () -> check(sweep.periodNanos());
+        sweep.add(check);
+        channel.closeFuture().addListener(closed -> sweep.remove(check));
         SslHandler tls = channel.pipeline().get(SslHandler.class);
         if (tls != null) {
             tls.setCloseNotifyFlushTimeoutMillis(CLOSE_NOTIFY_TIMEOUT.toMillis());
@@ -186,6 +198,7 @@ public final class WebConnection extends ChannelInboundHandlerAdapter implements
             deadlineNanos = now + Math.min(limitNanos, deadlineNanos - now + bytes * NANOS_PER_RECEIVED_BYTE);
         }
         receivedBytes += bytes;
+        silentSinceNanos = loopNanos();
         onBytes.run();
         handler.fireChannelRead(message);
         account();
@@ -201,7 +214,7 @@ public final class WebConnection extends ChannelInboundHandlerAdapter implements
         execute(() -> onWritabilityChanged.run());
     }
 
-    private void checkDeadlines() {
+    private void check(long periodNanos) {
         checkWrites();
         long now = System.nanoTime();
         if (phase != Phase.PROCESSING && now - deadlineNanos >= 0) {
@@ -209,7 +222,21 @@ public final class WebConnection extends ChannelInboundHandlerAdapter implements
             abort(receiving ? ConnectionCloseReason.HANDSHAKE_TIMEOUT : ConnectionCloseReason.IDLE);
         } else if (now - retireAtNanos >= 0 && (phase == Phase.STREAMING || (phase == Phase.IDLE && heldBytes == 0))) {
             abort(ConnectionCloseReason.AGE);
+        } else if (phase == Phase.STREAMING) {
+            checkSilence(periodNanos);
         }
+    }
+
+    private void checkSilence(long periodNanos) {
+        long now = loopNanos();
+        if (now - silentSinceNanos + periodNanos > silenceIntervalNanos) {
+            silentSinceNanos = now;
+            onSilence.run();
+        }
+    }
+
+    private long loopNanos() {
+        return channel.eventLoop().ticker().nanoTime();
     }
 
     private void checkWrites() {
@@ -324,6 +351,13 @@ public final class WebConnection extends ChannelInboundHandlerAdapter implements
     /** Replaces the task that runs when bytes arrive, before they are decoded. */
     public void onBytes(Runnable task) {
         onBytes = task;
+    }
+
+    /** Replaces the task that runs while a stream's client sends nothing. It runs at the last sweep within each interval. */
+    public void onSilence(Duration interval, Runnable task) {
+        silenceIntervalNanos = interval.toNanos();
+        silentSinceNanos = loopNanos();
+        onSilence = task;
     }
 
     public void setReading(boolean reading) {

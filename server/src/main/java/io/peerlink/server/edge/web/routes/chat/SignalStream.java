@@ -30,6 +30,7 @@ final class SignalStream implements WatchSession.Observer {
     private @Nullable WatchSession session;
     private @Nullable EventWriter writer;
     private @Nullable Deadline giveUp;
+    private Future<Void> lastHeartbeat = Future.succeededFuture();
 
     private SignalStream(Exchange exchange, String name, Watch watch) {
         this.exchange = exchange;
@@ -61,21 +62,20 @@ final class SignalStream implements WatchSession.Observer {
     public Future<Void> onSignal(Signal signal) {
         giveUp = null;
         if (writer == null) {
-            writer = new EventWriter(exchange, this::detach);
+            EventWriter events = new EventWriter(exchange, this::detach);
+            writer = events;
             reply.complete(Reply.STREAMING);
-            heartbeatLater(writer);
+            exchange.connection().onSilence(EventWriter.HEARTBEAT, () -> heartbeat(events));
         }
         return writer.write(
                 ChatJson.events(signal).stream().map(EventWriter::event).collect(Collectors.joining()));
     }
 
-    /** Schedules the next heartbeat comment. Each waits for the previous write, so they cannot pile up for a client that does not read. */
-    private void heartbeatLater(EventWriter events) {
-        exchange.connection().delay(EventWriter.HEARTBEAT).thenRun(() -> {
-            if (!exchange.isClosed()) {
-                events.write(EventWriter.COMMENT).onSuccess(written -> heartbeatLater(events));
-            }
-        });
+    /** Writes a comment unless the previous one is unsent, so that they cannot pile up for a client that does not read. */
+    private void heartbeat(EventWriter events) {
+        if (!exchange.isClosed() && lastHeartbeat.succeeded()) {
+            lastHeartbeat = events.write(EventWriter.COMMENT);
+        }
     }
 
     @Override

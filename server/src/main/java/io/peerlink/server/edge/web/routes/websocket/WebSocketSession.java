@@ -32,6 +32,7 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
@@ -54,7 +55,10 @@ public final class WebSocketSession implements SessionTransport {
     private static final int UNATTACHED_BYTES_MAX = 16 * 1024;
 
     private static final int CONTROL_BURST_SECONDS = 2;
-    private static final Duration PING_INTERVAL = Duration.ofSeconds(20);
+    private static final Duration PING_INTERVAL_MIN = Duration.ofSeconds(20);
+    /** An idle client's own ping normally arrives before the router would send one. */
+    private static final Duration PING_MARGIN = Duration.ofSeconds(4);
+
     private static final Duration HEARTBEAT_INTERVAL = Duration.ofMillis(500);
     private static final RouterFrame HEARTBEAT =
             RouterFrame.newBuilder().setOutcomes(Outcomes.getDefaultInstance()).build();
@@ -72,7 +76,9 @@ public final class WebSocketSession implements SessionTransport {
     private final SessionCallbacks listener;
     private ByteString partial = ByteString.EMPTY;
     private int requested;
-    private String name = "";
+    /** The name in Hello, which may be empty; null until then. */
+    private @Nullable String name;
+
     private boolean attached;
     private boolean ended;
     private volatile boolean splitsFrames;
@@ -115,14 +121,21 @@ public final class WebSocketSession implements SessionTransport {
         return request.toWebSocket()
                 .map(socket -> {
                     new WebSocketSession(socket, exchange)
-                            .start(exchange.services().observer());
+                            .start(
+                                    exchange.services().observer(),
+                                    pingInterval(exchange.services().context().config()));
                     return Reply.UPGRADED;
                 })
                 .toCompletionStage()
                 .toCompletableFuture();
     }
 
-    private void start(WebObserver observer) {
+    private static Duration pingInterval(ServerConfig config) {
+        Duration interval = config.connections().idlePingInterval().plus(PING_MARGIN);
+        return interval.compareTo(PING_INTERVAL_MIN) > 0 ? interval : PING_INTERVAL_MIN;
+    }
+
+    private void start(WebObserver observer, Duration pingInterval) {
         observer.streamsChanged(StreamKind.WEBSOCKET, 1);
         socket.frameHandler(this::onFrame);
         socket.exceptionHandler(failure -> CloseCodes.ofFailure(failure)
@@ -134,19 +147,16 @@ public final class WebSocketSession implements SessionTransport {
         });
         connection.onWritabilityChanged(this::updateReading);
         connection.onBytes(this::onBytes);
+        connection.onSilence(pingInterval, this::ping);
         connection.consumed();
         progressed();
-        pingLater();
     }
 
     /** Browsers answer pings by themselves, which shows that the client is alive. */
-    private void pingLater() {
-        connection.delay(PING_INTERVAL).thenRun(() -> {
-            if (!ended) {
-                socket.writePing(Buffer.buffer());
-                pingLater();
-            }
-        });
+    private void ping() {
+        if (!ended) {
+            socket.writePing(Buffer.buffer());
+        }
     }
 
     /** Extends the deadline, with extra time for a client that is still receiving a large frame from the kernel's or a proxy's buffer. */
@@ -219,7 +229,7 @@ public final class WebSocketSession implements SessionTransport {
         }
         try {
             ClientFrame frame = FrameJson.parse(json);
-            if (frame.hasHello() && name.isEmpty()) {
+            if (frame.hasHello() && name == null) {
                 name = frame.getHello().getName().toLowerCase(Locale.ROOT);
                 splitsFrames = FramePieces.areRequestedBy(frame.getHello());
                 // Redirects name gRPC addresses, which a WebSocket client cannot use.
@@ -265,6 +275,7 @@ public final class WebSocketSession implements SessionTransport {
     public void write(RouterFrame frame) {
         String json = FrameJson.print(frame);
         boolean attaches = frame.hasAttached();
+        String attachedName = frame.getAttached().getName();
         WebSocketCloseStatus status = CloseCodes.after(frame);
         int length = json.length();
         List<String> pieces = splitsFrames ? FramePieces.split(json, attaches) : List.of(json);
@@ -272,7 +283,8 @@ public final class WebSocketSession implements SessionTransport {
         connection.execute(() -> {
             if (attaches) {
                 attached = true;
-                connection.authenticated(name);
+                // An older leader reports no name, but requires one in Hello.
+                connection.authenticated(attachedName.isEmpty() ? Objects.requireNonNull(name) : attachedName);
             }
             if (!ended) {
                 closeStatus = status;
