@@ -39,7 +39,14 @@ export function connect(options) {
 
 /** A session of one peer that survives reconnects and failovers. Create it with `connect`. */
 export class PeerLinkClient {
+  /**
+   * @readonly
+   * @type {string}
+   */
+  name = "";
+
   #options;
+  #credentials;
   #connection;
   /** @type {Outbox} */
   #outbox;
@@ -47,7 +54,7 @@ export class PeerLinkClient {
   #requests;
   #signals;
   #readMarks;
-  #mayReceive;
+  #mayReceive = false;
   #cancellations = new Cancellations();
   #feed = new Feed();
   #replies = new Replies({ isClosed: () => this.#failure !== undefined, report: (error) => this.#report(error) });
@@ -67,6 +74,8 @@ export class PeerLinkClient {
   #failure;
   /** @type {Promise<void> | undefined} */
   #closing;
+  /** @type {((needsName: boolean) => void) | undefined} ends the wait of `#attach` */
+  #onAttachEnded;
 
   /** @param {Options} options */
   static async connect(options) {
@@ -76,13 +85,13 @@ export class PeerLinkClient {
     const limits = limitsOf(options);
     const deadline = performance.now() + limits.connectTimeoutMs;
     const credentials = new Credentials(options.token, limits);
-    const http = new HttpApi(options, credentials);
-    const client = new PeerLinkClient(options, credentials, http, await identify(http, limits, deadline));
-    credentials.bindTo(client.name);
-    client.#connection.open();
-    if (!(await until(() => client.#state !== undefined, deadline))) {
-      const { refusals, lastError } = client.#connection;
-      client.#end(refusals.latest ?? lastError ?? unavailable("no router accepted the session in time"));
+    const client = new PeerLinkClient(options, credentials, new HttpApi(options, credentials));
+    const token = await credentials.get().catch(() => undefined);
+    const needsName = !token || (await client.#attach(deadline));
+    if (needsName) {
+      // Older routers report the name only over HTTP. That request also renews a token, and explains a refusal or a proxy's response.
+      client.#adopt(await identify(client.http, limits, deadline));
+      await client.#attach(deadline, client.name);
     }
     if (client.#failure) throw client.#failure;
     // Only now, so that the caller can add its listeners before the first message arrives.
@@ -95,24 +104,22 @@ export class PeerLinkClient {
    * @param {Options} options
    * @param {Credentials} credentials
    * @param {HttpApi} http
-   * @param {{name: string, scopes?: string[]}} self
    */
-  constructor(options, credentials, http, { name, scopes = [] }) {
+  constructor(options, credentials, http) {
     const limits = limitsOf(options);
-    /** @readonly */
-    this.name = name;
     /** @readonly */
     this.http = http;
     this.#options = options;
-    this.#mayReceive = scopes.includes("receive");
+    this.#credentials = credentials;
     this.#connection = new Connection(
-      { urls: urlsOf(options), name, credentials, limits, http, WebSocket: webSocketOf(options) },
+      { urls: urlsOf(options), credentials, limits, http, WebSocket: webSocketOf(options) },
       {
         attached: (attached) => this.#onAttached(attached),
         frame: (frame) => this.#onFrame(frame),
         progress: () => this.#outbox.progressed(),
         isIdle: () => this.#outbox.size === 0,
         detached: () => this.#setState("reconnecting"),
+        needsName: () => this.#onAttachEnded?.(true),
         incarnationLost: () => this.#outbox.forgetIncarnation("the routers no longer know this session"),
         warning: (error) => this.#report(error),
         failed: (error) => this.#fail(error),
@@ -335,6 +342,34 @@ export class PeerLinkClient {
     return (this.#closing ??= this.#drain(performance.now() + timeoutMs));
   }
 
+  /**
+   * Opens the connection, and waits until it is attached or needs a name, or the client has ended. The deadline ends the client.
+   * @param {number} deadline
+   * @param {string} [name]
+   * @returns {Promise<boolean>} whether the connection needs a name
+   */
+  #attach(deadline, name) {
+    const connection = this.#connection;
+    const giveUp = () => this.#end(connection.refusals.latest ?? connection.lastError ?? unavailable("no router accepted the session in time"));
+    return new Promise((resolve) => {
+      const timer = setTimeout(giveUp, Math.max(0, deadline - performance.now()));
+      this.#onAttachEnded = (needsName) => {
+        clearTimeout(timer);
+        this.#onAttachEnded = undefined;
+        resolve(needsName);
+      };
+      connection.open(name);
+    });
+  }
+
+  /** @param {{name?: string, scopes?: string[]}} self */
+  #adopt({ name = "", scopes = [] }) {
+    // The property is read-only for applications.
+    Object.assign(this, { name });
+    this.#mayReceive = scopes.includes("receive");
+    this.#credentials.bindTo(name);
+  }
+
   /** @param {number} deadline */
   async #drain(deadline) {
     const connection = this.#connection;
@@ -456,6 +491,7 @@ export class PeerLinkClient {
 
   /** @param {Attached} attached */
   #onAttached(attached) {
+    if (!this.name) this.#adopt(attached);
     if (number(attached.last_sequence) < this.#outbox.settled) {
       this.#fail(clusterChanged("the cluster has returned to an earlier state"));
       return;
@@ -502,6 +538,7 @@ export class PeerLinkClient {
   /** @param {State} state */
   #setState(state) {
     this.#state = state;
+    this.#onAttachEnded?.(false);
     if (this.#options.onState) this.#notify(this.#options.onState, state);
   }
 

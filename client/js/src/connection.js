@@ -14,6 +14,7 @@ import { backoff } from "./time.js";
  * @property {() => void} progress a part of a large frame was sent or received
  * @property {() => boolean} isIdle whether all requests are settled
  * @property {() => void} detached
+ * @property {() => void} needsName the connection has given up attaching without a name, and waits for another `open`
  * @property {() => void} incarnationLost
  * @property {(error: PeerLinkError) => void} warning
  * @property {(error: PeerLinkError) => void} failed reconnecting cannot help
@@ -23,6 +24,7 @@ const AGENT = "peerlink-js/0.7.0";
 /** In the agent, it asks the router to split long frames, because a WebSocket reports only whole messages. */
 const PIECES = "pieces/1";
 const [MORE, LAST] = ["+", "."];
+const DETACH = { detach: { forget_incarnation: true } };
 const FRAME_CHARACTERS_MAX = 64 << 20;
 /** After this many rounds over all URLs without an open WebSocket, the client checks whether HTTP works. */
 const ROUNDS_BEFORE_DIAGNOSIS = 3;
@@ -50,6 +52,10 @@ export class Connection {
   #socket;
   /** @type {ReturnType<typeof setTimeout> | undefined} */
   #timer;
+  /** Whether the timer waits for longer than one ping interval. */
+  #resting = false;
+  /** @type {string | undefined} unknown until a router has reported it */
+  #name;
   /** @type {string | undefined} */
   #token;
   #stopped = false;
@@ -68,7 +74,7 @@ export class Connection {
   #olderRelay = false;
 
   /**
-   * @param {{urls: string[], name: string, credentials: import("./credentials.js").Credentials, WebSocket: typeof WebSocket,
+   * @param {{urls: string[], credentials: import("./credentials.js").Credentials, WebSocket: typeof WebSocket,
    *     limits: import("./options.js").Limits, http: import("./http.js").HttpApi}} setup
    * @param {Listener} listener
    */
@@ -87,13 +93,16 @@ export class Connection {
     return this.splitsFrames && !this.#olderRelay && number(this.attached?.supported_format) >= 15;
   }
 
-  open() {
+  /** @param {string} [name] the peer; without it, the first Attached frame supplies the name */
+  open(name = this.#name) {
+    this.#name = name;
     const url = `${this.#setup.urls[this.#urlIndex].replace(/^http/, "ws")}/v1/ws`;
     let socket;
     try {
       socket = this.#socket = new this.#setup.WebSocket(url);
     } catch (cause) {
-      this.#listener.failed(unavailable(`cannot open ${url}`, cause));
+      if (name === undefined) this.#askForName();
+      else this.#listener.failed(unavailable(`cannot open ${url}`, cause));
       return;
     }
     const ifCurrent = (/** @type {(event: any) => unknown} */ action) => (/** @type {unknown} */ event) => {
@@ -103,11 +112,11 @@ export class Connection {
     socket.onerror = socket.onclose = ifCurrent(() => this.#onUnopened(ended));
     socket.onopen = ifCurrent(() => {
       this.#unopened = { count: 0, httpWorks: false, reported: false };
-      socket.onerror = socket.onclose = ifCurrent(() => this.reconnect(ended));
+      socket.onerror = socket.onclose = ifCurrent(() => this.#onLost(ended));
       void this.#greet(socket);
     });
     socket.onmessage = ifCurrent((event) => this.#receivePiece(String(event.data)));
-    const giveUp = () => this.reconnect(unavailable(`${url} did not accept the session in time`));
+    const giveUp = () => this.#onLost(unavailable(`${url} did not accept the session in time`));
     this.#timer = setTimeout(giveUp, this.#setup.limits.attachTimeoutMs);
   }
 
@@ -116,7 +125,9 @@ export class Connection {
    * @param {Outgoing} frame
    */
   send(frame) {
-    if (this.attached && !this.#stopped) this.#socket?.send(JSON.stringify(frame));
+    if (!this.attached || this.#stopped) return;
+    this.#socket?.send(JSON.stringify(frame));
+    if (this.#resting && frame.requests) this.#watch();
   }
 
   /**
@@ -139,7 +150,7 @@ export class Connection {
 
   /** Asks the router to end the stream after it has processed everything sent so far. */
   detach() {
-    this.send({ detach: { forget_incarnation: true } });
+    this.send(DETACH);
     this.#stopped = true;
   }
 
@@ -158,6 +169,20 @@ export class Connection {
     socket?.close();
   }
 
+  #askForName() {
+    this.#drop();
+    this.#listener.needsName();
+  }
+
+  /**
+   * Handles a stream that ended without a router's explanation. Once that has happened at every URL, a login needs HTTP to find the cause.
+   * @param {PeerLinkError} error
+   */
+  #onLost(error) {
+    this.reconnect(error);
+    if (this.#name === undefined && this.#failures >= this.#setup.urls.length) this.#askForName();
+  }
+
   /**
    * A WebSocket does not reveal why its handshake failed. If HTTP works between two failures, the likely cause is a proxy.
    * @param {PeerLinkError} error
@@ -166,7 +191,7 @@ export class Connection {
     const { urls, http, limits } = this.#setup;
     const unopened = this.#unopened;
     const cause = unopened.httpWorks ? webSocketBlocked() : error;
-    this.reconnect(cause);
+    this.#onLost(cause);
     if (++unopened.count % urls.length !== 0 || unopened.count < ROUNDS_BEFORE_DIAGNOSIS * urls.length) return;
     if (unopened.httpWorks && !unopened.reported) {
       unopened.reported = true;
@@ -190,7 +215,7 @@ export class Connection {
     }
     if (this.#socket !== socket) return;
     this.#token = token;
-    socket.send(JSON.stringify({ hello: { protocol_version: 1, name: this.#setup.name, agent: `${AGENT} ${PIECES}`, relay_at_once: true } }));
+    socket.send(JSON.stringify({ hello: { protocol_version: 1, name: this.#name, agent: `${AGENT} ${PIECES}`, relay_at_once: true } }));
     socket.send(JSON.stringify({ attach: { token, resume_incarnation: this.#incarnation } }));
   }
 
@@ -235,7 +260,12 @@ export class Connection {
   /** @param {Attached} attached */
   #onAttached(attached) {
     const epoch = number(attached.epoch);
-    if (epoch && this.#epoch && epoch !== this.#epoch) {
+    this.#name ??= attached.name;
+    if (this.#name === undefined) {
+      // A relay older than its leader drops the fields that it does not know.
+      this.#socket?.send(JSON.stringify(DETACH));
+      this.#askForName();
+    } else if (epoch && this.#epoch && epoch !== this.#epoch) {
       this.#listener.failed(clusterChanged("the cluster was restored from a backup or recreated"));
     } else if (number(attached.term) < this.#term) {
       this.reconnect(unavailable("the router is a former leader"));
@@ -253,7 +283,10 @@ export class Connection {
 
   /** @param {PeerLinkError} error */
   #onError(error) {
-    if (error.code === "NOT_SUBSCRIBED" || error.code === "CURSOR_BEYOND_HEAD") {
+    if (this.#name === undefined && !this.#isTemporary(error)) {
+      // A router before release 0.7.0 refuses a Hello without a name.
+      this.#askForName();
+    } else if (error.code === "NOT_SUBSCRIBED" || error.code === "CURSOR_BEYOND_HEAD") {
       this.#listener.warning(error);
     } else if (error.code === "UNKNOWN_INCARNATION") {
       this.#incarnation = "0";
@@ -286,14 +319,18 @@ export class Connection {
 
   #watch() {
     clearTimeout(this.#timer);
+    const idlePingMs = () => (this.#listener.isIdle() ? this.#idlePingMs : 0);
+    const restMs = this.#liveness.restMs(idlePingMs());
+    this.#resting = restMs > 0;
     this.#timer = setTimeout(() => {
-      const action = this.#liveness.tick(this.#socket?.bufferedAmount ?? 0, this.#listener.isIdle() ? this.#idlePingMs : 0);
+      if (restMs > 0) this.#liveness.rested(restMs);
+      const action = this.#liveness.tick(this.#socket?.bufferedAmount ?? 0, idlePingMs());
       if (action === "dead") {
         this.reconnect(unavailable("the router stopped responding"));
         return;
       }
       this.#watch();
       if (action === "ping") this.send({ ping: {} });
-    }, this.#setup.limits.pingIntervalMs);
+    }, restMs + this.#setup.limits.pingIntervalMs);
   }
 }

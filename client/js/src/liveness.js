@@ -1,5 +1,7 @@
 /** While frames arrive, a ping only tells the router that this client is alive. */
 const BUSY_PING_INTERVAL_MS = 20_000;
+/** A router closes a WebSocket after a minute of silence. */
+const IDLE_PING_INTERVAL_MAX_MS = 40_000;
 /** With the default timeout, this covers a body of 1 MiB at 64 kbit/s. */
 const PATIENCE_FACTOR_MAX = 64;
 const PROMPT_INTERVALS_PER_HALVING = 60;
@@ -34,6 +36,23 @@ export class Liveness {
   }
 
   /**
+   * Returns the duration of the next ticks that would only wait. The caller can sleep through them, and then calls `rested`.
+   * @param {number} idlePingMs as in `tick`
+   */
+  restMs(idlePingMs) {
+    const { pingIntervalMs } = this.#limits;
+    const ticksToPing = Math.ceil((Math.min(idlePingMs, IDLE_PING_INTERVAL_MAX_MS) - this.#sincePingMs) / pingIntervalMs);
+    return this.#awaitsPong ? 0 : Math.max(0, ticksToPing - 1) * pingIntervalMs;
+  }
+
+  /** @param {number} ms */
+  rested(ms) {
+    this.#sincePingMs += ms;
+    this.#promptIntervals += ms / this.#limits.pingIntervalMs;
+    this.#busy = false;
+  }
+
+  /**
    * Call it once per ping interval.
    * @param {number} buffered the socket's unsent bytes
    * @param {number} idlePingMs the router's ping interval for idle clients; 0 while requests are unsettled
@@ -44,7 +63,7 @@ export class Liveness {
     if (buffered < this.#buffered) this.#silentMs = 0;
     this.#buffered = buffered;
     this.#promptIntervals = this.#silentMs > pingIntervalMs ? 0 : this.#promptIntervals + 1;
-    if (this.#promptIntervals === PROMPT_INTERVALS_PER_HALVING) {
+    if (this.#promptIntervals >= PROMPT_INTERVALS_PER_HALVING) {
       this.#promptIntervals = 0;
       this.#factor = Math.max(1, this.#factor / 2);
     }
@@ -53,7 +72,7 @@ export class Liveness {
       return "dead";
     }
     this.#sincePingMs += pingIntervalMs;
-    if (!this.#awaitsPong && this.#sincePingMs < Math.min(idlePingMs, BUSY_PING_INTERVAL_MS)) {
+    if (!this.#awaitsPong && this.#sincePingMs < Math.min(idlePingMs, IDLE_PING_INTERVAL_MAX_MS)) {
       this.#busy = false;
       return "wait";
     }

@@ -5,7 +5,7 @@
 
 /**
  * @typedef {{incarnation: string, epoch?: string, term?: string, cursor?: string, last_sequence?: string, supported_format?: number,
- *     body_bytes_max: number, unsettled_requests_max: number, idle_ping_ms?: number}} Attached
+ *     body_bytes_max: number, unsettled_requests_max: number, idle_ping_ms?: number, name?: string, scopes?: string[]}} Attached
  */
 
 /** @typedef {{conversation: string, first_message_sequence: string, sent_at_ms: string, recipients?: number}} AcceptedSends */

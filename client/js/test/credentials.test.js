@@ -49,7 +49,9 @@ test("connect and a worker outlast rejected tokens", async (t) => {
     if (pathname === "/v1/me") return Response.json({ name: "alice" });
     return new Promise((resolve, reject) => signal.addEventListener("abort", reject));
   };
-  const client = await new FakeCluster().connect(t, { token: () => "jwt", fetch });
+  const cluster = new FakeCluster();
+  cluster.refusals.push(BAD_TOKEN);
+  const client = await cluster.connect(t, { token: () => "jwt", fetch });
 
   const worker = client.queue("jobs").work(() => {});
 

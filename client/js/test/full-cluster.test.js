@@ -28,7 +28,7 @@ describe("a full cluster", { concurrency: true }, () => {
   test("is reported by a worker that cannot wait for jobs", async (t) => {
     const cluster = new FakeCluster();
     const problem = { status: 503, headers: { "Content-Type": "application/problem+json" } };
-    const fetch = async ({ pathname }) => (pathname === "/v1/me" ? Response.json({ name: "alice" }) : Response.json(FULL, problem));
+    const fetch = async () => Response.json(FULL, problem);
     const client = await cluster.connect(t, { fetch });
 
     const worker = client.queue("jobs").work(() => {});

@@ -74,7 +74,8 @@ test("a job whose cancellation overtakes its lease is returned without being sta
 });
 
 test("without the signal, an extension aborts only the cancelled job of its lease", async (t) => {
-  const [cluster, queue] = [clusterOf(14), fakeQueue({ scopes: [], extension: { cancelled: ["jobs/2"] } })];
+  const [cluster, queue] = [clusterOf(14), fakeQueue({ extension: { cancelled: ["jobs/2"] } })];
+  cluster.attached.scopes = [];
   const client = await cluster.connect(t, { fetch: queue.fetch });
   const signals = [];
   const handler = async ({ signal }) => {

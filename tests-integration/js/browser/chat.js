@@ -168,13 +168,14 @@ test("a queue is not presented as a group", async (t) => {
 
 test("a reloaded page keeps trying to resume its session while routers are overloaded", async (t) => {
   const page = await register(t, "patient");
-  const problem = { code: "OVERLOADED", detail: "no keys yet", retryable: true };
+  const error = { code: "OVERLOADED", message: "no keys yet", retryable: true };
   await page.clock.install();
-  await page.route("**/v1/me", (route) => route.fulfill({ status: 503, contentType: "application/problem+json", json: problem }));
+  let overloaded = true;
+  await page.routeWebSocket("**/v1/ws", (socket) => (overloaded ? socket.onMessage(() => socket.send(JSON.stringify({ error }))) : socket.connectToServer()));
   await page.reload();
   await eventually(async () => (await page.clock.fastForward(31_000), page.getByText("No keys yet").count()), 1);
 
-  await page.unroute("**/v1/me");
+  overloaded = false;
 
   await button(page, "Account of patient").waitFor();
 });

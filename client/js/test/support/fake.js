@@ -15,8 +15,10 @@ export class FakeCluster {
   sockets = [];
   errors = [];
   refusals = [];
-  attached = { incarnation: "7", term: "1", epoch: "100", body_bytes_max: 1000, unsettled_requests_max: 100 };
+  attached = { name: "alice", scopes: ["receive"], incarnation: "7", term: "1", epoch: "100", body_bytes_max: 1000, unsettled_requests_max: 100 };
   frozen = false;
+  /** The ports of the routers that, like release 0.6.0, need a name in Hello and omit it from Attached. */
+  oldPorts = [];
   /** False plays a router of release 0.2.0. */
   splitsFrames = true;
   /** False plays a proxy that drops the Upgrade header. */
@@ -69,12 +71,18 @@ class FakeSocket {
     const frame = JSON.parse(text);
     this.frames.push(frame);
     queueMicrotask(() => {
-      const error = frame.attach && this.cluster.refusals.shift();
-      if (error) this.push({ error });
-      else if (frame.attach) this.push({ attached: this.cluster.attached }, this.cluster.splitsFrames ? "." : "");
-      else if (frame.ping && !this.cluster.frozen) this.push({ pong: {} });
+      if (frame.attach) this.#attach();
+      else if (frame.ping && !this.cluster.frozen) this.push({ pong: { idle_ping_ms: this.cluster.attached.idle_ping_ms } });
       else if (frame.detach) this.onclose();
     });
+  }
+
+  #attach() {
+    const { attached, oldPorts, refusals, splitsFrames } = this.cluster;
+    const isOld = oldPorts.includes(Number(new URL(this.url).port));
+    const error = isOld && !this.sent("hello")[0].name ? { code: "BAD_NAME" } : refusals.shift();
+    if (error) this.push({ error });
+    else this.push({ attached: isOld ? { ...attached, name: undefined, scopes: undefined } : attached }, splitsFrames ? "." : "");
   }
 
   close() {}
@@ -121,12 +129,11 @@ class FakeSocket {
 }
 
 /** Plays the HTTP side of a queue. `grant` answers the waiting request for a lease. */
-export function fakeQueue({ scopes = ["receive"], extension = {} } = {}) {
+export function fakeQueue({ extension = {} } = {}) {
   const job = { text: "", sender: "bob", sent_at: "2027-01-01T00:00:00Z", expires_at: "2027-01-02T00:00:00Z" };
   const queue = { settled: [], job };
   queue.fetch = async ({ pathname, search }, { body, signal }) => {
     const action = pathname.split("/").at(-1);
-    if (action === "me") return Response.json({ name: "alice", scopes });
     if (action === "extend") return Response.json(extension);
     if (action !== "leases") queue.settled.push(`${action} ${JSON.parse(body).jobs}`);
     if (!search) return Response.json({ jobs: [] });
