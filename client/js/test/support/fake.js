@@ -5,6 +5,8 @@ import { until } from "../../src/time.js";
 // The session and its lists must work in React Native, which has none of these.
 for (const name of ["window", "document", "navigator"]) delete globalThis[name];
 Object.defineProperty(crypto, "subtle", { value: undefined });
+// Node.js loads its HTTP classes on first use, which would delay a test's first request and shorten the pause after it.
+await Response.json({}).text();
 
 export async function eventually(condition, timeoutMs = 20_000) {
   assert.ok(await until(() => Boolean(condition()), performance.now() + timeoutMs), `timed out: ${condition}`);
