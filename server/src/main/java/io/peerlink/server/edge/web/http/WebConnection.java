@@ -74,10 +74,11 @@ public final class WebConnection extends ChannelInboundHandlerAdapter implements
     private long holdingSinceNanos;
     private Runnable onWritabilityChanged = () -> {};
     private Runnable onBytes = () -> {};
-    private Runnable onSilence = () -> {};
-    private long silenceIntervalNanos = Long.MAX_VALUE;
-    /** On the event loop's clock: when bytes last arrived, or {@link #onSilence} last ran. */
-    private long silentSinceNanos;
+    private Runnable probe = () -> {};
+    private boolean bytesPostponeProbe;
+    private long probeIntervalNanos = Long.MAX_VALUE;
+    /** On the event loop's clock: when {@link #probe} last ran, or was postponed. */
+    private long probedNanos;
 
     private @Nullable ByteString channelBinding;
 
@@ -198,7 +199,9 @@ public final class WebConnection extends ChannelInboundHandlerAdapter implements
             deadlineNanos = now + Math.min(limitNanos, deadlineNanos - now + bytes * NANOS_PER_RECEIVED_BYTE);
         }
         receivedBytes += bytes;
-        silentSinceNanos = loopNanos();
+        if (bytesPostponeProbe) {
+            probedNanos = loopNanos();
+        }
         onBytes.run();
         handler.fireChannelRead(message);
         account();
@@ -223,15 +226,15 @@ public final class WebConnection extends ChannelInboundHandlerAdapter implements
         } else if (now - retireAtNanos >= 0 && (phase == Phase.STREAMING || (phase == Phase.IDLE && heldBytes == 0))) {
             abort(ConnectionCloseReason.AGE);
         } else if (phase == Phase.STREAMING) {
-            checkSilence(periodNanos);
+            probeIfDue(periodNanos);
         }
     }
 
-    private void checkSilence(long periodNanos) {
+    private void probeIfDue(long periodNanos) {
         long now = loopNanos();
-        if (now - silentSinceNanos + periodNanos > silenceIntervalNanos) {
-            silentSinceNanos = now;
-            onSilence.run();
+        if (now - probedNanos + periodNanos > probeIntervalNanos) {
+            probedNanos = now;
+            probe.run();
         }
     }
 
@@ -353,11 +356,18 @@ public final class WebConnection extends ChannelInboundHandlerAdapter implements
         onBytes = task;
     }
 
-    /** Replaces the task that runs while a stream's client sends nothing. It runs at the last sweep within each interval. */
+    /** Like {@link #every}, but the task runs only while the client sends nothing. */
     public void onSilence(Duration interval, Runnable task) {
-        silenceIntervalNanos = interval.toNanos();
-        silentSinceNanos = loopNanos();
-        onSilence = task;
+        every(interval, task);
+        bytesPostponeProbe = true;
+    }
+
+    /** Replaces a stream's periodic task. It runs at the last sweep within each interval. */
+    public void every(Duration interval, Runnable task) {
+        bytesPostponeProbe = false;
+        probeIntervalNanos = interval.toNanos();
+        probedNanos = loopNanos();
+        probe = task;
     }
 
     public void setReading(boolean reading) {

@@ -106,6 +106,19 @@ final class ConnectionSweepTest {
     }
 
     @Test
+    void periodicTaskAlsoRunsForAClientThatSends() throws Exception {
+        EmbeddedChannel channel = stream();
+        channel.pipeline().get(WebConnection.class).every(Duration.ofSeconds(20), runs::incrementAndGet);
+
+        for (int round = 0; round < 5; round++) {
+            pass(10);
+            channel.writeInbound(Unpooled.wrappedBuffer(new byte[1]));
+        }
+
+        assertThat(runs).hasValue(2);
+    }
+
+    @Test
     void lateSweepsDoNotPostponeTheProbe() throws Exception {
         stream();
 

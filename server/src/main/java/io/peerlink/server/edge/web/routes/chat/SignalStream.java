@@ -65,7 +65,7 @@ final class SignalStream implements WatchSession.Observer {
             EventWriter events = new EventWriter(exchange, this::detach);
             writer = events;
             reply.complete(Reply.STREAMING);
-            exchange.connection().onSilence(EventWriter.HEARTBEAT, () -> heartbeat(events));
+            exchange.connection().every(EventWriter.HEARTBEAT, () -> heartbeat(events));
         }
         return writer.write(
                 ChatJson.events(signal).stream().map(EventWriter::event).collect(Collectors.joining()));

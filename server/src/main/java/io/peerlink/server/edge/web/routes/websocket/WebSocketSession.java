@@ -55,7 +55,8 @@ public final class WebSocketSession implements SessionTransport {
     private static final int UNATTACHED_BYTES_MAX = 16 * 1024;
 
     private static final int CONTROL_BURST_SECONDS = 2;
-    private static final Duration PING_INTERVAL_MIN = Duration.ofSeconds(20);
+    /** A client that sends no pings of its own may rely on this interval to check the router. */
+    private static final Duration PING_INTERVAL = Duration.ofSeconds(20);
     /** An idle client's own ping normally arrives before the router would send one. */
     private static final Duration PING_MARGIN = Duration.ofSeconds(4);
 
@@ -70,6 +71,7 @@ public final class WebSocketSession implements SessionTransport {
     private final InetSocketAddress client;
     private final ByteString channelBinding;
     private final int messageBytesMax;
+    private final Duration silenceBeforePing;
     private final Optional<Bucket> controlFrames;
     private final AtomicLong unsentBytes = new AtomicLong();
     private final Queue<ByteString> messages = new ArrayDeque<>();
@@ -95,6 +97,7 @@ public final class WebSocketSession implements SessionTransport {
         this.client = exchange.client();
         this.channelBinding = exchange.channelBinding();
         this.messageBytesMax = messageBytesMax(config);
+        this.silenceBeforePing = silenceBeforePing(config);
         this.controlFrames = Optional.of(config.connections().controlFramesPerSecond())
                 .filter(rate -> rate > 0)
                 .map(rate -> KeyedRateLimiter.bucket(rate, CONTROL_BURST_SECONDS, TimeMeter.SYSTEM_NANOTIME));
@@ -121,21 +124,19 @@ public final class WebSocketSession implements SessionTransport {
         return request.toWebSocket()
                 .map(socket -> {
                     new WebSocketSession(socket, exchange)
-                            .start(
-                                    exchange.services().observer(),
-                                    pingInterval(exchange.services().context().config()));
+                            .start(exchange.services().observer());
                     return Reply.UPGRADED;
                 })
                 .toCompletionStage()
                 .toCompletableFuture();
     }
 
-    private static Duration pingInterval(ServerConfig config) {
+    private static Duration silenceBeforePing(ServerConfig config) {
         Duration interval = config.connections().idlePingInterval().plus(PING_MARGIN);
-        return interval.compareTo(PING_INTERVAL_MIN) > 0 ? interval : PING_INTERVAL_MIN;
+        return interval.compareTo(PING_INTERVAL) > 0 ? interval : PING_INTERVAL;
     }
 
-    private void start(WebObserver observer, Duration pingInterval) {
+    private void start(WebObserver observer) {
         observer.streamsChanged(StreamKind.WEBSOCKET, 1);
         socket.frameHandler(this::onFrame);
         socket.exceptionHandler(failure -> CloseCodes.ofFailure(failure)
@@ -147,7 +148,7 @@ public final class WebSocketSession implements SessionTransport {
         });
         connection.onWritabilityChanged(this::updateReading);
         connection.onBytes(this::onBytes);
-        connection.onSilence(pingInterval, this::ping);
+        connection.every(PING_INTERVAL, this::ping);
         connection.consumed();
         progressed();
     }
@@ -229,6 +230,10 @@ public final class WebSocketSession implements SessionTransport {
         }
         try {
             ClientFrame frame = FrameJson.parse(json);
+            // A client asks for pieces so that its own pings are answered in time.
+            if (frame.hasPing() || (frame.hasHello() && FramePieces.areRequestedBy(frame.getHello()))) {
+                connection.onSilence(silenceBeforePing, this::ping);
+            }
             if (frame.hasHello() && name == null) {
                 name = frame.getHello().getName().toLowerCase(Locale.ROOT);
                 splitsFrames = FramePieces.areRequestedBy(frame.getHello());
