@@ -1,4 +1,5 @@
 // The ports of a run, and what listens on them.
+import { setTimeout as sleep } from "node:timers/promises";
 import { execute } from "./processes.js";
 
 /** @import { Site } from "../types.js" */
@@ -8,6 +9,8 @@ export const NODES = [1, 2, 3];
 /** The offsets are those of bin/cluster, and one for PostgreSQL. */
 const OFFSETS = { client: 0, cluster: 10, web: 20, database: 30, metrics: 80 };
 const PORTS = 100;
+/** The kernel needs a moment to close the thousands of sockets of a killed server. */
+const RELEASE_SECONDS = 10;
 
 /**
  * @param {Site} site
@@ -30,8 +33,12 @@ export const isListening = async (number) => (await listeners()).some((listener)
 
 /** @param {number} basePort */
 export async function requireFreePorts(basePort) {
-  const taken = (await listeners()).find((listener) => listener.port >= basePort && listener.port < basePort + PORTS);
-  if (taken) throw new Error(`port ${taken.port} is in use; choose another --base-port`);
+  for (let waited = 0; ; waited++) {
+    const taken = (await listeners()).find((listener) => listener.port >= basePort && listener.port < basePort + PORTS);
+    if (!taken) return;
+    if (waited === RELEASE_SECONDS) throw new Error(`port ${taken.port} is in use; choose another --base-port`);
+    await sleep(1000);
+  }
 }
 
 /** @param {number[]} pids */
