@@ -1,4 +1,4 @@
-import { categoryOf } from "./categories.js";
+import { CODES } from "./categories.js";
 import { reportUnknown } from "./unknown-options.js";
 
 /**
@@ -7,6 +7,13 @@ import { reportUnknown } from "./unknown-options.js";
  */
 
 const REASON_CHARACTERS_MAX = 500;
+
+const CATEGORIES = new Map(Object.entries(CODES).flatMap(([category, codes]) => codes.split(/\s+/).map((code) => [code, category])));
+
+/** @param {string} code */
+function categoryOf(code) {
+  return /** @type {import("./categories.js").ErrorCategory} */ (CATEGORIES.get(code) ?? "OTHER");
+}
 
 /** An error from a router or from this client. Programs should use `category` or `code`, because the message may change. */
 export class PeerLinkError extends Error {

@@ -1,11 +1,241 @@
-// The JSON that the HTTP API returns. Times are ISO 8601 strings. Routers before release 0.4.0 omit titles, display names in lists,
-// mutes, revisions, retentions and the fields of ordered jobs.
+// Generated from openapi.json by "python3 tests-integration/generate". Do not edit.
+// The JSON that the HTTP API returns. Times are ISO 8601 strings.
 
-/** @typedef {"send" | "interact" | "receive" | "manage" | "self"} Scope */
-/** @typedef {"reader" | "member" | "admin" | "owner"} Role */
-/** @typedef {"SENT" | "DELIVERED" | "READ" | "LEFT" | "EXPIRED" | "FAILED" | "CANCELLED"} DeliveryState */
-/** @typedef {{name: string, scopes: Scope[], expires_at: string | null}} Identity */
-/** @typedef {{peer: string, display_name: string, description: string, tags: string[]}} Profile */
+/**
+ * @typedef {object} AddedMembers
+ * @property {number} added
+ * @property {{name: string, code: string, reason: string}[]} skipped The peers that are not members afterwards.
+ */
+
+/**
+ * @typedef {object} Conversation
+ * @property {string} conversation
+ * @property {string} name The other peer or the group.
+ * @property {boolean} group
+ * @property {string | null} active_at
+ * @property {StoredMessage | null} last_message
+ * @property {number} read_up_to
+ * @property {number} unread
+ * @property {boolean} unread_is_minimum Whether the router stopped counting.
+ * @property {string} [display_name] The other peer's, or the group's title. May be empty.
+ * @property {string | null} [revision]
+ * @property {boolean} [muted]
+ * @property {string | null} [muted_until]
+ */
+
+/**
+ * A job that failed.
+ * @typedef {StoredMessage & {reason: string, attempts: number, worker: string, failed_at: string}} DeadLetter
+ */
+
+/**
+ * CANCELLED appears only in the response to a cancellation or a retraction, and with cancellations=true.
+ * @typedef {"SENT" | "DELIVERED" | "READ" | "LEFT" | "EXPIRED" | "FAILED" | "CANCELLED"} DeliveryState
+ */
+
+/**
+ * @typedef {object} FeedEntry
+ * @property {string} group
+ * @property {number} last The number of the last message.
+ * @property {string} revision As in the history. If it equals the reader's, no stored message has changed.
+ * @property {number} trimmed_up_to No message up to this number is stored any longer.
+ * @property {boolean} deleted
+ * @property {boolean} history_deleted The messages of the deleted group can no longer be read.
+ * @property {string} settings_revision Opaque. It changes with the settings and the members, and with the deletion.
+ */
+
+/**
+ * @typedef {object} FeedPage
+ * @property {FeedEntry[]} groups
+ * @property {string} cursor Valid on every router. Empty with `group`.
+ * @property {boolean} more Whether another page follows at once.
+ */
+
+/**
+ * @typedef {object} GroupInfo
+ * @property {string} group
+ * @property {boolean} private
+ * @property {"joined" | "shared"} history
+ * @property {boolean} announcements
+ * @property {number} members
+ * @property {Role | null} role The caller's role; null if it is not a member. The back end of a managed group is an owner.
+ * @property {number} visible_after The caller's membership shows the messages after this sequence.
+ * @property {string} [title]
+ * @property {number} [retention_ms] The retention in force.
+ * @property {string | null} [managed_by] The issuer whose back end manages the group.
+ */
+
+/**
+ * @typedef {object} HistoryPage
+ * @property {StoredMessage[]} messages
+ * @property {boolean} more Whether there are older messages, or newer ones with `after`.
+ * @property {string | null} [revision]
+ * @property {number} [trimmed_up_to] No message up to this number is stored any longer.
+ */
+
+/**
+ * @typedef {object} Identity
+ * @property {string} name
+ * @property {Scope[]} scopes
+ * @property {string | null} expires_at
+ */
+
+/**
+ * @typedef {object} Invitation
+ * @property {string} group
+ * @property {string} invited_by
+ * @property {string} at
+ */
+
+/**
+ * @typedef {object} IssuerUser
+ * @property {string} name
+ * @property {string} display_name
+ * @property {string} description
+ * @property {string[]} tags
+ * @property {boolean} listed
+ * @property {boolean} suspended
+ * @property {boolean} erased
+ */
+
+/**
+ * @typedef {object} JobAttempt
+ * @property {string} worker
+ * @property {string} started_at
+ * @property {string | null} ended_at
+ * @property {string | null} [retried_at] When the dead letter that this attempt left was retried.
+ * @property {"IN_PROGRESS" | "CONFIRMED" | "RELEASED" | "REJECTED" | "TIMED_OUT"} result
+ * @property {string} [reason]
+ * @property {string} [instance]
+ */
+
+/**
+ * Present if the conversation is a queue.
+ * @typedef {object} JobStatus
+ * @property {"READY" | "DELAYED" | "LEASED" | "CONFIRMED" | "DEAD" | "FAILED" | "EXPIRED" | "CANCELLED"} state
+ * @property {boolean} [cancelled] Present if the state is CANCELLED, or EXPIRED in its place.
+ * @property {boolean} [cancel_requested] Present with LEASED if any result but a confirmation cancels the job.
+ * @property {string} [order_key]
+ * @property {number} attempts
+ * @property {number} [earlier_attempts] The attempts before the job was last retried as a dead letter.
+ * @property {string | null} until The end of the delay or the lease.
+ * @property {JobAttempt[]} history The last 10 attempts, oldest first.
+ * @property {string} [blocked_by] With READY: the job that holds the order key. This job cannot be leased yet.
+ */
+
+/**
+ * An unfinished job. For an operator, it has no body and no headers.
+ * @typedef {StoredMessage & JobStatus & {bytes: number}} ListedJob
+ */
+
+/**
+ * @typedef {object} Member
+ * @property {string} peer
+ * @property {string} since
+ * @property {Role} role
+ * @property {string} [display_name]
+ */
+
+/**
+ * @typedef {object} Profile
+ * @property {string} peer
+ * @property {string} display_name
+ * @property {string} description
+ * @property {string[]} tags
+ */
+
+/**
+ * @typedef {object} QueueInfo
+ * @property {string} queue
+ * @property {boolean} private
+ * @property {number} max_attempts
+ * @property {number} lease_ms
+ * @property {number} backoff_ms
+ * @property {number} members
+ * @property {number} workers The members that asked for a job or extended a lease in the last two minutes.
+ * @property {number} ready
+ * @property {number} delayed
+ * @property {number} scheduled The pending schedules for this queue.
+ * @property {number} leased
+ * @property {number} dead
+ * @property {number} sent_total
+ * @property {number} confirmed_total
+ * @property {number} failed_total
+ * @property {number} expired_total
+ * @property {number} cancelled_total
+ * @property {boolean} paused
+ * @property {string | null} oldest_ready_at
+ * @property {number} [retention_ms] The retention in force.
+ * @property {"continue" | "block"} [on_dead] Whether a dead letter holds its order key.
+ * @property {number} [blocked]
+ */
+
+/**
+ * @typedef {object} Reaction
+ * @property {string} key
+ * @property {number} count
+ * @property {boolean} mine
+ */
+
+/**
+ * @typedef {object} RecipientStatus
+ * @property {string} peer
+ * @property {DeliveryState} state
+ * @property {boolean} [cancelled] Present if the state is CANCELLED, or EXPIRED in its place.
+ * @property {string} at
+ * @property {string | null} delivered_at
+ * @property {string} [reason] With FAILED: why the recipient or worker gave up.
+ * @property {number} [attempts] With FAILED.
+ */
+
+/**
+ * @typedef {"reader" | "member" | "admin" | "owner"} Role
+ */
+
+/**
+ * A scheduled message. Reading a pending one with the scope `receive` also returns its content.
+ * @typedef {object} Schedule
+ * @property {string} [sender]
+ * @property {string} schedule
+ * @property {string} conversation
+ * @property {string} to
+ * @property {string} due_at
+ * @property {"SCHEDULED" | "SENT" | "FAILED" | "CANCELLED"} state
+ * @property {string} [id] With SENT.
+ * @property {string} [code] If the schedule failed: an ErrorCode of errors.proto, such as SCHEDULE_EXPIRED.
+ * @property {string} [warning] In the response to a send whose time is in the past.
+ * @property {string} [reason] If the schedule failed: why, for people.
+ * @property {string} [expires_at]
+ * @property {Record<string, string>} [headers]
+ * @property {string} [in_reply_to]
+ * @property {string} [content_type]
+ * @property {string} [text] The body, if it is valid in the charset of content_type, or in UTF-8 if that names none.
+ * @property {string} [body_base64] The bytes, unless they are the UTF-8 encoding of `text`.
+ * @property {string} [order_key]
+ */
+
+/**
+ * @typedef {"send" | "receive" | "manage" | "self" | "interact"} Scope
+ */
+
+/**
+ * With states=true: the number of recipients in each state that has any.
+ * @typedef {Partial<Record<DeliveryState, number>>} StateCounts
+ */
+
+/**
+ * @typedef {object} Status
+ * @property {string} id
+ * @property {string} sender
+ * @property {string} sent_at
+ * @property {string} expires_at
+ * @property {number} log_term
+ * @property {number} log_index
+ * @property {RecipientStatus[]} recipients
+ * @property {boolean} more Whether another page follows.
+ * @property {JobStatus} [job]
+ * @property {boolean} [retracted] Present if the message was retracted.
+ */
 
 /**
  * @typedef {object} StoredMessage
@@ -16,123 +246,26 @@
  * @property {string} expires_at
  * @property {Record<string, string>} [headers]
  * @property {string} [in_reply_to]
- * @property {string} [order_key]
  * @property {string} content_type
- * @property {string} [text] present if the body is text
- * @property {string} [body_base64] present unless the body is exactly `text` in UTF-8
- * @property {boolean} [retracted]
- * @property {boolean} [withheld] it was edited after this peer left the group, so its body is empty
- * @property {boolean} [imported] a back end imported it, and `sent_at` is its original time
+ * @property {string} [text] The body, if it is valid in the charset of content_type, or in UTF-8 if that names none.
+ * @property {string} [body_base64] The bytes, unless they are the UTF-8 encoding of `text`.
+ * @property {boolean} [retracted] Present if the message was retracted. Its body and headers are then empty.
+ * @property {boolean} [withheld] Present if the message was edited after the caller left the group. Its body is then empty.
+ * @property {boolean} [imported] Present if a back end imported the message. `sent_at` is then its original time.
+ * @property {number} [version] The highest version that an edit has named, if any.
  * @property {string} [edited_at]
- * @property {number} [version] the highest version that an edit has named
- * @property {Reaction[]} [reactions]
- * @property {StateCounts} [states] on request, for this peer's messages
- */
-
-/** @typedef {{key: string, count: number, mine: boolean}} Reaction */
-/** @typedef {Partial<Record<DeliveryState, number>>} StateCounts the number of recipients in each state that has any */
-
-/**
- * @typedef {object} HistoryPage
- * @property {StoredMessage[]} messages
- * @property {boolean} more
- * @property {string | null} [revision] opaque; null before cluster format 15
- * @property {number} [trimmed_up_to] the routers have deleted the messages up to this sequence
- */
-
-/**
- * @typedef {object} RecipientStatus
- * @property {string} peer
- * @property {DeliveryState} state
- * @property {boolean} [cancelled] true for a cancellation, even if `state` reports it as EXPIRED
- * @property {string} at
- * @property {string | null} delivered_at
- * @property {string} [reason] with FAILED
- * @property {number} [attempts] with FAILED
- */
-
-/**
- * @typedef {{worker: string, instance?: string, started_at: string, ended_at: string | null, retried_at?: string | null,
- *     result: "IN_PROGRESS" | "CONFIRMED" | "RELEASED" | "REJECTED" | "TIMED_OUT", reason?: string}} JobAttempt
- */
-
-/**
- * @typedef {object} JobStatus
- * @property {"READY" | "DELAYED" | "LEASED" | "CONFIRMED" | "DEAD" | "FAILED" | "EXPIRED" | "CANCELLED"} state
- * @property {boolean} [cancelled] true for a cancellation, even if `state` reports it as EXPIRED
- * @property {boolean} [cancel_requested] the job is leased, and ends as CANCELLED unless its worker confirms it
+ * @property {Reaction[]} [reactions] In the history and in changes, if there are any.
+ * @property {StateCounts} [states] With states=true: the number of recipients in each state that has any.
  * @property {string} [order_key]
- * @property {string} [blocked_by] with READY, the id of the job that holds the order key
- * @property {number} attempts
- * @property {number} [earlier_attempts]
- * @property {string | null} until the end of the lease or of the delay
- * @property {JobAttempt[]} history
  */
 
 /**
- * @typedef {{id: string, sender: string, sent_at: string, expires_at: string, log_term: number, log_index: number,
- *     recipients: RecipientStatus[], job?: JobStatus, retracted?: boolean, more: boolean}} Status
+ * @typedef {object} TokenInfo
+ * @property {string} id
+ * @property {Scope[]} scopes
+ * @property {string} created_at
+ * @property {string | null} expires_at
+ * @property {string} label
  */
-
-/**
- * A pending schedule has the message's content, one that was sent has `id`, and one that failed has `code` and `reason`.
- * @typedef {{schedule: string, conversation: string, to: string, due_at: string, state: "SCHEDULED" | "SENT" | "FAILED" | "CANCELLED",
- *     sender?: string, id?: string, code?: string, reason?: string, expires_at?: string, content_type?: string, headers?: Record<string, string>,
- *     in_reply_to?: string, order_key?: string, text?: string, body_base64?: string}} Schedule
- */
-
-/**
- * @typedef {{conversation: string, name: string, group: boolean, active_at: string | null, last_message: StoredMessage | null,
- *     read_up_to: number, unread: number, unread_is_minimum: boolean, display_name?: string, revision?: string | null, muted?: boolean,
- *     muted_until?: string | null}} Conversation
- */
-
-/**
- * @typedef {object} GroupInfo
- * @property {string} group
- * @property {boolean} private
- * @property {"joined" | "shared"} history
- * @property {boolean} announcements
- * @property {string} [title]
- * @property {number} [retention_ms]
- * @property {string | null} [managed_by] the issuer whose back end manages the group
- * @property {number} members
- * @property {Role | null} role null if the caller is not a member
- * @property {number} visible_after the caller's membership shows the messages after this sequence
- */
-
-/** @typedef {{peer: string, display_name?: string, since: string, role: Role}} Member */
-/** @typedef {{name: string, display_name: string, description: string, tags: string[], listed: boolean, suspended: boolean, erased: boolean}} IssuerUser */
-/** @typedef {{group: string, invited_by: string, at: string}} Invitation */
-/** @typedef {{id: string, scopes: Scope[], created_at: string, expires_at: string | null, label: string}} TokenInfo */
-
-/**
- * @typedef {object} AddedMembers
- * @property {number} added
- * @property {{name: string, code: string, reason: string}[]} skipped the peers that are not members afterwards
- */
-
-/**
- * @typedef {{queue: string, private: boolean, paused: boolean, max_attempts: number, lease_ms: number, backoff_ms: number, members: number,
- *     workers: number, ready: number, delayed: number, scheduled: number, leased: number, dead: number, sent_total: number, confirmed_total: number,
- *     failed_total: number, expired_total: number, cancelled_total: number, oldest_ready_at: string | null, retention_ms?: number,
- *     blocked?: number, on_dead?: "continue" | "block"}} QueueInfo
- */
-
-/**
- * @typedef {object} FeedEntry
- * @property {string} group
- * @property {number} last the sequence of its last message
- * @property {string} revision if it equals the reader's, no stored message has changed
- * @property {number} trimmed_up_to
- * @property {boolean} deleted
- * @property {boolean} history_deleted
- * @property {string} settings_revision changes with the settings and the members, and with the deletion
- */
-
-/** @typedef {{groups: FeedEntry[], cursor: string, more: boolean}} FeedPage */
-
-/** @typedef {StoredMessage & JobStatus & {bytes: number}} ListedJob */
-/** @typedef {StoredMessage & {reason: string, attempts: number, worker: string, failed_at: string}} DeadLetter */
 
 export {};

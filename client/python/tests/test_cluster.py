@@ -14,9 +14,8 @@ from pathlib import Path
 from typing import is_typeddict
 
 import pytest
-from generate_results import generate
 
-from peerlink import AsyncClient, Client, Job, Json, NoReplyError, PeerLinkError, Reaction, Reject, results
+from peerlink import AsyncClient, Client, Job, Json, NoReplyError, PeerLinkError, Reaction, Reject
 from peerlink._worker import Worker
 
 URLS = os.environ.get("PEERLINK_URLS", "")
@@ -116,13 +115,6 @@ def test_titles_mutes_retention_and_unlisted_profiles(peer):
     assert host.update_queue("errands", retention="default")["retention_ms"] > 60_000
     host.unmute("salon")
     assert not host.conversations()["conversations"][0]["muted"]
-
-
-def test_the_result_types_match_the_openapi_document():
-    with Client(URLS) as client:
-        expected = generate(client.call("GET", "/openapi.json"))
-
-    assert Path(results.__file__).read_text() == expected, "run client/python/tests/generate_results.py"
 
 
 def test_the_examples_of_the_readme_run(capsys):

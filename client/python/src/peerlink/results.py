@@ -1,6 +1,6 @@
 """The JSON objects that calls return. Times are ISO 8601 strings.
 
-Generated from openapi.json by tests/generate_results.py. Do not edit.
+Generated from openapi.json by "python3 tests-integration/generate". Do not edit.
 """
 
 from typing import Literal, NotRequired, TypedDict

@@ -1,3 +1,4 @@
+// "python3 tests-integration/generate" appends the new codes of errors.proto and sdk_errors.proto to this enum.
 package io.peerlink.client;
 
 /**

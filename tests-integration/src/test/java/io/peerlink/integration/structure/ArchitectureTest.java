@@ -43,8 +43,8 @@ final class ArchitectureTest {
     private static final String APPLY = "io.peerlink.statemachine.apply..";
     private static final String CLIENT = "io.peerlink.client";
 
-    /** It reads the names and message types of the RPCs from the generated method descriptors. */
-    private static final String OPERATIONS = "io.peerlink.server.edge.api.Operations";
+    /** These classes read the RPCs from the generated method descriptors. */
+    private static final String OPERATIONS = ".*\\.edge\\.api\\.Operation(s|Table)";
 
     /** One package for each client protocol. Everything else below {@code server.edge} is the core. */
     private static final String[] ADAPTERS = {"io.peerlink.server.edge.grpc..", "io.peerlink.server.edge.web.."};
@@ -175,7 +175,7 @@ final class ArchitectureTest {
                         "io.peerlink.client.admin..",
                         "io.peerlink.protocol..")
                 .and()
-                .doNotHaveFullyQualifiedName(OPERATIONS)
+                .haveNameNotMatching(OPERATIONS)
                 .and()
                 .haveNameNotMatching(".*\\.cli\\.bench\\.user\\.GrpcTransport(\\$.*)?")
                 .should()
@@ -191,7 +191,7 @@ final class ArchitectureTest {
                 .and()
                 .resideOutsideOfPackages(ADAPTERS)
                 .and()
-                .doNotHaveFullyQualifiedName(OPERATIONS)
+                .haveNameNotMatching(OPERATIONS)
                 .should()
                 .dependOnClassesThat()
                 .resideInAnyPackage(ADAPTERS)

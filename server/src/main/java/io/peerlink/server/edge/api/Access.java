@@ -6,7 +6,7 @@ import io.peerlink.server.edge.protocol.Permissions;
 import io.peerlink.server.edge.protocol.RouterException;
 import java.util.List;
 
-/** The credential that an operation needs. */
+/** The credential that an operation needs. The constants have the names of {@code OperationTraits.Access} in the schema. */
 public enum Access {
     /** No credential. */
     ANYONE,

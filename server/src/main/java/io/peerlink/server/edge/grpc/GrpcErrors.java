@@ -7,7 +7,7 @@ import io.grpc.StatusRuntimeException;
 import io.grpc.protobuf.StatusProto;
 import io.peerlink.protocol.v1.Error;
 import io.peerlink.protocol.v1.ErrorCode;
-import io.peerlink.server.edge.protocol.ErrorKind;
+import io.peerlink.schema.ErrorSchema;
 import io.peerlink.server.edge.protocol.ErrorMapper;
 
 /** Renders errors as gRPC statuses, with the code, hint and leader address in an {@link ErrorInfo}. */
@@ -41,17 +41,6 @@ final class GrpcErrors {
     }
 
     private static Code statusCode(ErrorCode code) {
-        return switch (ErrorKind.of(code)) {
-            case INVALID, TOO_LARGE -> Code.INVALID_ARGUMENT;
-            case OUT_OF_ORDER, OUTCOME_UNKNOWN -> Code.ABORTED;
-            case NO_SESSION, BAD_CREDENTIAL -> Code.UNAUTHENTICATED;
-            case WRONG_KEY, FORBIDDEN -> Code.PERMISSION_DENIED;
-            case NOT_FOUND -> Code.NOT_FOUND;
-            case ALREADY_EXISTS -> Code.ALREADY_EXISTS;
-            case CONFLICT, IDEMPOTENCY_CONFLICT, CLUSTER_CHANGED -> Code.FAILED_PRECONDITION;
-            case QUOTA_REACHED, THROTTLED, OVERLOADED, STORAGE_LOW -> Code.RESOURCE_EXHAUSTED;
-            case UNAVAILABLE -> Code.UNAVAILABLE;
-            case INTERNAL -> Code.INTERNAL;
-        };
+        return Code.valueOf(ErrorSchema.traits(code).getGrpc());
     }
 }

@@ -2,6 +2,7 @@ package io.peerlink.server.edge.protocol;
 
 import io.peerlink.protocol.v1.Error;
 import io.peerlink.protocol.v1.ErrorCode;
+import io.peerlink.schema.ErrorSchema;
 import io.peerlink.server.config.ServerConfig.Limits;
 import io.peerlink.server.edge.AttachLimit;
 import io.peerlink.server.format.ClusterFormat;
@@ -346,7 +347,7 @@ public final class ErrorMapper {
                 .setCode(code)
                 .setMessage(message)
                 .setHint(hint)
-                .setRetryable(ErrorKind.of(code).isRetryable())
+                .setRetryable(ErrorSchema.traits(code).getRetryable())
                 .build();
     }
 

@@ -1,7 +1,7 @@
 package io.peerlink.server.edge.queue;
 
+import io.peerlink.schema.ErrorSchema;
 import io.peerlink.server.dispatch.JobWaiters;
-import io.peerlink.server.edge.protocol.ErrorKind;
 import io.peerlink.server.edge.protocol.ErrorMapper;
 import io.peerlink.statemachine.Outcome;
 import java.util.Objects;
@@ -44,7 +44,7 @@ final class JobPoll {
 
     /** Ends the poll with this failure. If the failure claims that nothing happened, an attempt in progress finishes first. */
     void end(Throwable failure) {
-        if (ErrorKind.of(ErrorMapper.error(failure).getCode()) == ErrorKind.UNAVAILABLE) {
+        if (ErrorSchema.traits(ErrorMapper.error(failure).getCode()).getGrpc().equals("UNAVAILABLE")) {
             sentAway = failure;
             onTimeout();
         } else {

@@ -25,7 +25,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Checks every error code on gRPC, HTTP, the command line and the three SDKs against {@code docs/errors.md}. */
+/**
+ * Checks every error code on gRPC, HTTP, the command line and the three SDKs against {@code docs/errors.md}. The page derives from the schema's
+ * text, and the programs from its descriptors.
+ */
 final class ErrorTableTest {
     @ParameterizedTest
     @EnumSource(
@@ -39,7 +42,7 @@ final class ErrorTableTest {
         assertThat(inSdk.code().name()).isEqualTo(code.name());
         assertThat(inSdk.retryable()).isEqualTo(error.getRetryable());
         Entry entry = entry(code.name());
-        assertThat(entry.fact("(not )?retryable")).isEqualTo(error.getRetryable() ? "retryable" : "not retryable");
+        assertThat(entry.facts().contains("retryable")).isEqualTo(error.getRetryable());
         assertThat(entry.fact("HTTP \\d+"))
                 .isEqualTo("HTTP " + Problem.of(error).status());
         assertThat(entry.fact("`\\w+`")).isEqualTo("`" + failedCall.getStatus().getCode() + "`");
@@ -65,21 +68,10 @@ final class ErrorTableTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"JavaScript, client/js/src, categories.js", "Python, client/python/src/peerlink, _categories.py"})
-    void otherSdkHasTheDocumentedCategories(String sdk, String directory, String table) throws IOException {
+    @CsvSource({"JavaScript, client/js/src", "Python, client/python/src/peerlink"})
+    void otherSdkRaisesOnlyItsDeclaredCodes(String sdk, String directory) throws IOException {
         Path sources = Checkout.root().resolve(directory);
-        Map<String, String> categories = new TreeMap<>();
-        Matcher row =
-                Pattern.compile("([A-Z_]+)\"?: [`\"]+([A-Z_\\s]+)").matcher(Files.readString(sources.resolve(table)));
-        while (row.find()) {
-            for (String code : row.group(2).split("\\s+", -1)) {
-                assertThat(categories.put(code, row.group(1)))
-                        .as("a second category of %s", code)
-                        .isNull();
-            }
-        }
-
-        assertThat(categories).containsExactlyInAnyOrderEntriesOf(documentedCategories(sdk));
+        Map<String, String> categories = documentedCategories(sdk);
         try (Stream<Path> files = Files.walk(sources)) {
             for (Path file : files.filter(each -> each.toString().matches(".*\\.(js|py)"))
                     .toList()) {
@@ -92,7 +84,7 @@ final class ErrorTableTest {
         }
     }
 
-    /** A code in the manual. Its own facts precede the defaults of its section. */
+    /** A code in the manual. */
     private record Entry(String category, List<String> facts) {
         String fact(String pattern) {
             return facts.stream()
@@ -118,22 +110,19 @@ final class ErrorTableTest {
     }
 
     private static Map<String, Entry> manual() throws IOException {
-        Pattern codeAndFacts = Pattern.compile("`(\\w+)`(?: \\((.*?)\\))?");
+        Pattern codeAndFacts = Pattern.compile("`(\\w+)` \\((.*?)\\)");
         Map<String, Entry> entries = new TreeMap<>();
         String category = "";
-        String defaults = "";
-        for (String line : Files.readAllLines(Checkout.root().resolve("docs/errors.md"))) {
+        String page = Files.readString(Checkout.root().resolve("docs/errors.md"));
+        for (String line : page.replace("\n  ", " ").lines().toList()) {
             if (line.startsWith("## ")) {
                 category = line.substring(3);
-            } else if (line.contains("Defaults: ")) {
-                defaults = line.replaceAll(".*Defaults: |\\.$", "");
             } else if (line.startsWith("- `")) {
                 Matcher code = codeAndFacts.matcher(line.substring(0, line.indexOf(':')));
                 while (code.find()) {
-                    String facts = code.group(2) == null ? defaults : code.group(2) + ", " + defaults;
-                    assertThat(entries.put(code.group(1), new Entry(category, List.of(facts.split(", ", -1)))))
-                            .as("a second entry for %s", code.group(1))
-                            .isNull();
+                    entries.put(
+                            code.group(1),
+                            new Entry(category, List.of(code.group(2).split(", ", -1))));
                 }
             }
         }

@@ -4,7 +4,7 @@ import com.google.gson.JsonObject;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.peerlink.protocol.v1.Error;
 import io.peerlink.protocol.v1.ErrorCode;
-import io.peerlink.server.edge.protocol.ErrorKind;
+import io.peerlink.schema.ErrorSchema;
 import io.peerlink.server.edge.protocol.ErrorMapper;
 import java.util.concurrent.CompletionException;
 
@@ -42,7 +42,7 @@ public final class Problem extends RuntimeException {
     }
 
     public static Problem of(Error error) {
-        return new Problem(statusOf(error.getCode()), error);
+        return new Problem(ErrorSchema.traits(error.getCode()).getHttp(), error);
     }
 
     /** A problem that only the HTTP API has, so that its code is not in {@code errors.proto}. It is not retryable. */
@@ -89,23 +89,5 @@ public final class Problem extends RuntimeException {
         }
         members.asMap().forEach(document::add);
         return document;
-    }
-
-    private static int statusOf(ErrorCode code) {
-        return switch (ErrorKind.of(code)) {
-            case INVALID, OUT_OF_ORDER -> 400;
-            case NO_SESSION, BAD_CREDENTIAL, WRONG_KEY -> 401;
-            case FORBIDDEN -> 403;
-            case NOT_FOUND -> 404;
-            case ALREADY_EXISTS, CONFLICT, QUOTA_REACHED -> 409;
-            case CLUSTER_CHANGED -> 410;
-            case TOO_LARGE -> 413;
-            case IDEMPOTENCY_CONFLICT -> 422;
-            case THROTTLED -> 429;
-            case INTERNAL -> 500;
-            case OVERLOADED, UNAVAILABLE -> 503;
-            case OUTCOME_UNKNOWN -> 504;
-            case STORAGE_LOW -> 507;
-        };
     }
 }

@@ -1,19 +1,13 @@
-"""Rewrites `docs/http-reference.md` from the router's OpenAPI document. With `--check`, only compares the two."""
+"""Writes `docs/http-reference.md`."""
 
-import argparse
 import json
 import re
-import sys
 from collections.abc import Iterator
-from pathlib import Path
 from typing import Any, NamedTuple
 
-Json = dict[str, Any]
+from checkout import COMMAND
 
-ROOT = Path(__file__).resolve().parent.parent
-SOURCE = ROOT / "server/src/main/resources/io/peerlink/server/edge/web/routes/openapi.json"
-PAGE = ROOT / "docs/http-reference.md"
-COMMAND = "python3 tests-integration/generate_http_reference.py"
+Json = dict[str, Any]
 
 INTRODUCTION = f"""# HTTP reference
 
@@ -269,18 +263,3 @@ class Reference:
     @staticmethod
     def explanation(described: Json) -> str:
         return ". " + prose(described["description"]) if "description" in described else ""
-
-
-def main() -> None:
-    parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("--check", action="store_true", help="exit with 1 if the page is out of date, and change nothing")
-    check = parser.parse_args().check
-    page = Reference(json.loads(SOURCE.read_text(encoding="utf-8"))).page()
-    if not check:
-        PAGE.write_text(page, encoding="utf-8")
-    elif PAGE.read_text(encoding="utf-8") != page:
-        sys.exit(f"docs/http-reference.md is out of date; run {COMMAND}")
-
-
-if __name__ == "__main__":
-    main()

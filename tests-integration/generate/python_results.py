@@ -1,14 +1,14 @@
-"""Rewrites `peerlink/results.py` in a checkout from the router's OpenAPI document."""
+"""Writes the Python client's result types."""
 
 import json
-from pathlib import Path
-from typing import Any
 
-Schema = dict[str, Any]
+from checkout import notice
+from openapi import Schema, find, referenced
+from schema import SchemaError
 
-HEADER = '''"""The JSON objects that calls return. Times are ISO 8601 strings.
+HEADER = f'''"""The JSON objects that calls return. Times are ISO 8601 strings.
 
-Generated from openapi.json by tests/generate_results.py. Do not edit.
+{notice("openapi.json")}
 """
 
 from typing import Literal, NotRequired, TypedDict
@@ -68,9 +68,8 @@ def generate(document: Schema) -> str:
     classes: dict[str, str] = {}
 
     def annotation(schema: Schema, name: str) -> str:
-        if "$ref" in schema:
-            name = schema["$ref"].rpartition("/")[2]
-            return annotation(document["components"]["schemas"][name], name)
+        if target := referenced(schema):
+            return annotation(find(document, target), target)
         if "oneOf" in schema:
             return " | ".join(annotation(each, name) for each in schema["oneOf"])
         if "enum" in schema:
@@ -94,19 +93,11 @@ def generate(document: Schema) -> str:
             kind = annotation(value, f"{name}.{key}")
             source += f"    {key}: {kind}\n" if key in schema.get("required", []) else f"    {key}: NotRequired[{kind}]\n"
         if not name.isidentifier() or classes.setdefault(name, source) != source:
-            raise ValueError(f"{name} needs a name of its own in NAMES")
+            raise SchemaError(f"{name} needs a name of its own in NAMES")
         return name
 
     for name in SCHEMAS:
-        annotation({"$ref": name}, name)
+        annotation(find(document, name), name)
     for name, operation in RESPONSES.items():
-        method, path = operation.split()
-        responses = document["paths"][f"/v1{path}"][method]["responses"]
-        annotation(responses[min(responses)]["content"]["application/json"]["schema"], name)
+        annotation(find(document, operation), name)
     return "\n\n".join([HEADER, *classes.values()])
-
-
-if __name__ == "__main__":
-    root = Path(__file__).resolve().parents[3]
-    openapi = root / "server/src/main/resources/io/peerlink/server/edge/web/routes/openapi.json"
-    (root / "client/python/src/peerlink/results.py").write_text(generate(json.loads(openapi.read_bytes())))
