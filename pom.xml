@@ -39,13 +39,12 @@
     <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
     <!-- The compiler's argument for Error Prone. -->
     <error-prone.argument>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/generated-.* -Xep:MissingSummary:OFF -Xep:FutureReturnValueIgnored:OFF -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:CheckOptionalEmptiness=true -XepOpt:NullAway:CustomInitializerAnnotations=org.openjdk.jmh.annotations.Setup</error-prone.argument>
-    <!-- The default build omits the static checks and the release artifacts. The profiles below add them. -->
+    <!-- The default build omits the static checks. The profile "extended" adds them. -->
     <lint/>
     <spotless.check.skip>true</spotless.check.skip>
-    <sbom.skip>true</sbom.skip>
-    <optimize.skip>true</optimize.skip>
-    <!-- Skips the release archives, the shaded jar, and the jars of sources and Javadoc. -->
-    <release.skip>true</release.skip>
+    <!-- Skips the release archives, the bill of materials, the shaded jar, and the jars of sources and Javadoc. -->
+    <release.skip>false</release.skip>
+    <optimize.skip>false</optimize.skip>
     <!-- The tag of the unit tests that only the extended and long suites run. -->
     <unit.excluded>extended</unit.excluded>
     <!-- JVM options of test processes, which end before the optimising compiler pays for itself.
@@ -55,7 +54,7 @@
     <router.cores>4</router.cores>
     <!-- Whether unit tests of two classes may run at the same time. -->
     <classes.beside>false</classes.beside>
-    <!-- Whether fuzz tests make up input, for which classes are instrumented; else they run what was kept. -->
+    <!-- If true, fuzz tests generate input. Otherwise they replay their stored corpus. -->
     <fuzz>false</fuzz>
 
     <ratis.version>3.3.0</ratis.version>
@@ -190,7 +189,7 @@
             <trimStackTrace>false</trimStackTrace>
             <argLine>${short.life} -XX:+UseSerialGC</argLine>
             <excludedGroups>${unit.excluded}</excludedGroups>
-            <!-- Where a module allows it, classes run two at a time, as many wait for clocks and disks. -->
+            <!-- If a module allows it, two test classes run at a time, because many wait for timers and disks. -->
             <properties><configurationParameters>
               junit.jupiter.execution.parallel.enabled = ${classes.beside}
               junit.jupiter.execution.parallel.mode.default = same_thread
@@ -263,7 +262,7 @@
             <arg>-Xlint:all,-processing,-serial,-classfile</arg>
             <arg>-Werror</arg>
             <arg>-XDcompilePolicy=simple</arg>
-            <!-- Else each shape of a concatenation is linked when it is first used, which a start feels. -->
+            <!-- By default, the JVM links each string concatenation at its first use, which slows startup. -->
             <arg>-XDstringConcat=inline</arg>
             <arg>--should-stop=ifError=FLOW</arg>
             <arg>${lint}</arg>
@@ -293,46 +292,34 @@
 
   <profiles>
     <profile>
-      <!-- The static checks, the release artifacts, and the unit tests tagged "extended". -->
+      <!-- Omits the release artifacts and the class archives. Maven deactivates it as soon as another profile of this file is active,
+           so each of them implies "release". -->
+      <id>development</id>
+      <activation><activeByDefault>true</activeByDefault></activation>
+      <properties>
+        <release.skip>true</release.skip>
+        <optimize.skip>true</optimize.skip>
+      </properties>
+    </profile>
+    <!-- Builds the release artifacts, as do the two flags of released build scripts. -->
+    <profile><id>release</id></profile>
+    <profile><id>skip-tests</id><activation><property><name>skipTests</name></property></activation></profile>
+    <profile><id>installation</id><activation><property><name>maven.test.skip</name></property></activation></profile>
+    <profile>
+      <!-- The static checks, and the unit tests tagged "extended". -->
       <id>extended</id>
       <activation><property><name>env.CI</name><value>true</value></property></activation>
       <properties>
         <lint>${error-prone.argument}</lint>
         <spotless.check.skip>false</spotless.check.skip>
-        <release.skip>false</release.skip>
-        <optimize.skip>false</optimize.skip>
-        <sbom.skip>${checks.skip}</sbom.skip>
         <unit.excluded/>
       </properties>
     </profile>
     <profile>
-      <!-- Every test, so also those that read the release artifacts. -->
+      <!-- Every test. -->
       <id>long</id>
       <properties>
-        <release.skip>false</release.skip>
-        <optimize.skip>false</optimize.skip>
-        <sbom.skip>${checks.skip}</sbom.skip>
         <unit.excluded/>
-      </properties>
-    </profile>
-    <profile>
-      <!-- Scripts that run "mvn -Dmaven.test.skip package" expect the archives. -->
-      <id>installation</id>
-      <activation><property><name>maven.test.skip</name></property></activation>
-      <properties>
-        <release.skip>false</release.skip>
-        <optimize.skip>false</optimize.skip>
-        <sbom.skip>${checks.skip}</sbom.skip>
-      </properties>
-    </profile>
-    <profile>
-      <!-- Scripts that run "mvn -DskipTests package" expect the archives. -->
-      <id>skip-tests</id>
-      <activation><property><name>skipTests</name></property></activation>
-      <properties>
-        <release.skip>false</release.skip>
-        <optimize.skip>false</optimize.skip>
-        <sbom.skip>${checks.skip}</sbom.skip>
       </properties>
     </profile>
     <profile>
@@ -343,13 +330,10 @@
         <checks.skip>true</checks.skip>
         <maven.test.skip>true</maven.test.skip>
         <lint/>
-        <release.skip>false</release.skip>
-        <sbom.skip>${release.skip}</sbom.skip>
-        <optimize.skip>false</optimize.skip>
       </properties>
     </profile>
     <profile>
-      <!-- Fuzz tests make up new input, each for so long, instead of running what was kept; and no other test runs. -->
+      <!-- Runs only the fuzz tests. Each generates new input for fuzz.seconds. -->
       <id>fuzz</id>
       <properties>
         <fuzz>true</fuzz>
@@ -362,7 +346,7 @@
             <plugin><artifactId>maven-surefire-plugin</artifactId>
               <configuration>
                 <includes><include>**/*FuzzTest.java</include></includes>
-                <!-- A process each: Jazzer fuzzes one target in a process. -->
+                <!-- Jazzer fuzzes only one target per process. -->
                 <reuseForks>false</reuseForks>
                 <argLine>-Xmx1g</argLine>
                 <environmentVariables><JAZZER_FUZZ>1</JAZZER_FUZZ></environmentVariables>

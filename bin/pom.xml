@@ -23,7 +23,7 @@
       <plugin>
         <groupId>org.cyclonedx</groupId><artifactId>cyclonedx-maven-plugin</artifactId>
         <configuration>
-          <skip>${sbom.skip}</skip>
+          <skip>${release.skip}</skip>
           <projectType>application</projectType>
           <outputFormat>json</outputFormat>
           <outputDirectory>${project.build.directory}/sbom</outputDirectory>
