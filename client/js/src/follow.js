@@ -17,7 +17,7 @@ import { backoff, sleep } from "./time.js";
 
 /**
  * Holds the position of one follower, as a `Map` or a `FileStore` does. Its methods may return promises. It may lose its latest writes,
- * which only repeats events.
+ * which only repeats events. It must not keep a write and lose an earlier one, because that can lose events.
  * @typedef {object} FollowStore
  * @property {(key: string) => string | null | undefined | Promise<string | null | undefined>} get
  * @property {(key: string, value: string) => unknown} set
@@ -84,9 +84,10 @@ export class Follower {
   async #readFeed() {
     const { untilCaughtUp } = this.#options;
     let cursor = (await this.#store.get(CURSOR_KEY)) ?? NONE;
-    // A saved cursor can lie in the list of existing groups, whose end does not include the changes since it began.
-    let endsLeft = cursor === NONE ? 1 : 2;
-    while (!untilCaughtUp || endsLeft > 0) {
+    // A saved cursor can lie in the initial list of groups. The changes since that list began follow its last page.
+    /** @type {"resuming" | "reading" | "caught up"} */
+    let phase = cursor === NONE ? "reading" : "resuming";
+    while (!untilCaughtUp || phase !== "caught up") {
       const query = { after: cursor === NONE ? undefined : cursor, limit: PAGE, wait: untilCaughtUp ? undefined : `${WAIT_MS}ms` };
       /** @type {FeedPage | undefined} */
       const page = await unless("CLUSTER_CHANGED", this.#read(this.#feedPath, query, WAIT_MS + GRACE_MS));
@@ -98,7 +99,8 @@ export class Follower {
       }
       if (page?.cursor !== cursor) await this.#store.set(CURSOR_KEY, page?.cursor ?? NONE);
       cursor = page?.cursor ?? NONE;
-      endsLeft = page ? endsLeft - Number(!page.more) : 1;
+      if (!page) phase = "reading";
+      else if (!page.more) phase = phase === "resuming" ? "reading" : "caught up";
     }
   }
 
@@ -228,7 +230,7 @@ export class Follower {
   /** @param {FollowEvent} event */
   async #emit(event) {
     this.#inHandler = true;
-    await this.#persist(async () => this.#handler(event));
+    await this.#retrying(async () => this.#handler(event));
     this.#inHandler = false;
   }
 
@@ -241,7 +243,7 @@ export class Follower {
    */
   #read(path, query, timeoutMs) {
     const { signal } = this.#options;
-    return this.#persist(() => this.#http.request("GET", path, { query, timeoutMs, signal }).catch((error) => Promise.reject(signal?.aborted ? STOPPED : error)));
+    return this.#retrying(() => this.#http.request("GET", path, { query, timeoutMs, signal }).catch((error) => Promise.reject(signal?.aborted ? STOPPED : error)));
   }
 
   /**
@@ -249,7 +251,7 @@ export class Follower {
    * @template T
    * @param {() => Promise<T>} call
    */
-  async #persist(call) {
+  async #retrying(call) {
     const { signal, untilCaughtUp, onRetry } = this.#options;
     for (let failures = 0; !signal?.aborted; failures++) {
       try {

@@ -4,7 +4,7 @@ import asyncio
 import re
 from collections.abc import Awaitable, Callable
 from dataclasses import dataclass, field
-from typing import cast
+from typing import Literal, cast
 
 from . import events, results
 from ._consumer import LOG, POLL_SECONDS, Consumer
@@ -74,10 +74,10 @@ class Follower:
 
     async def _read_feed(self) -> None:
         cursor = self.store.get(_CURSOR_KEY) or _NONE
-        # A saved cursor can lie in the list of existing groups, whose end does not include the changes since it began.
-        ends_left = 1 if cursor == _NONE else 2
+        # A saved cursor can lie in the initial list of groups. The changes since that list began follow its last page.
+        phase: Literal["resuming", "reading", "caught up"] = "reading" if cursor == _NONE else "resuming"
         wait = 0 if self.until_caught_up else POLL_SECONDS
-        while not self.until_caught_up or ends_left > 0:
+        while not self.until_caught_up or phase != "caught up":
             query = {"after": None if cursor == _NONE else cursor, "limit": PAGE_MAX, "wait": f"{wait}s"}
             page = await _unless("CLUSTER_CHANGED", self._read(self._feed_path, query, wait))
             if page is None:
@@ -85,13 +85,14 @@ class Follower:
                 for group in sorted(set(self.store.keys()) - {_CURSOR_KEY}):
                     await self._report(await self._entry(group))
                 self.store[_CURSOR_KEY] = cursor = _NONE
-                ends_left = 1
+                phase = "reading"
                 continue
             for entry in page["groups"]:
                 await self._report(entry)
             if page["cursor"] != cursor:
                 self.store[_CURSOR_KEY] = cursor = page["cursor"]
-            ends_left -= not page["more"]
+            if not page["more"]:
+                phase = "reading" if phase == "resuming" else "caught up"
 
     @property
     def _feed_path(self) -> str:
@@ -182,16 +183,16 @@ class Follower:
             return {}
 
         self._in_handler = True
-        await self._persist(handle)
+        await self._retrying(handle)
         self._in_handler = False
 
     async def _read(self, path: str, query: Json, wait: float = 0) -> Json:
         consumer = self.consumer
-        return await self._persist(
+        return await self._retrying(
             lambda: consumer.stop.interrupt(consumer.transport.request("GET", path, query=query, wait=wait, token=consumer.token))
         )
 
-    async def _persist(self, call: Callable[[], Awaitable[Json | None]]) -> Json:
+    async def _retrying(self, call: Callable[[], Awaitable[Json | None]]) -> Json:
         """Repeats a call after a temporary error. The call returns None if a stop has interrupted it."""
         failures = 0
         while not self.consumer.stop.is_set():

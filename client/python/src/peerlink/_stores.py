@@ -16,6 +16,7 @@ _OUTDATED_LINES_MIN = 1_000
 class FollowStore(Protocol):
     """Holds the position of one follower, as a dict or a `FileStore` does. It may lose its latest writes, which repeats events.
 
+    It must not keep a write and lose an earlier one, because that can lose events.
     The follower calls it on the event loop, and never while the handler runs.
     """
 

@@ -36,12 +36,12 @@ final class FollowCalls {
     }
 
     <T> T read(Supplier<CompletableFuture<T>> request) throws Exception {
-        return persist(() -> await(request.get()));
+        return retrying(() -> await(request.get()));
     }
 
-    <T> T persist(Callable<T> call) throws Exception {
+    <T> T retrying(Callable<T> call) throws Exception {
         for (int failures = 0; ; failures++) {
-            pause(0);
+            throwIfStopped();
             try {
                 return call.call();
             } catch (PeerLinkException | CompletionException | ExecutionException e) {
@@ -51,7 +51,7 @@ final class FollowCalls {
                 if (!isTemporary(error)) {
                     throw error;
                 }
-                LOGGER.warn("the follower retries after {}", error.toString());
+                LOGGER.warn("the feed reader retries after {}", error.toString());
                 long backoffMs = Math.min(BACKOFF_MS_MAX, BACKOFF_MS_MIN << Math.min(failures, 10));
                 pause(error.retryAfter().map(Duration::toMillis).orElse(backoffMs));
             }
@@ -71,7 +71,7 @@ final class FollowCalls {
                 wait();
             }
         }
-        pause(0);
+        throwIfStopped();
         return call.join();
     }
 
@@ -84,6 +84,10 @@ final class FollowCalls {
         for (long left = end - System.nanoTime(); !stopped && left > 0; left = end - System.nanoTime()) {
             TimeUnit.NANOSECONDS.timedWait(this, left);
         }
+        throwIfStopped();
+    }
+
+    private synchronized void throwIfStopped() throws Stopped {
         if (stopped) {
             throw new Stopped();
         }

@@ -34,6 +34,14 @@ final class FollowLoop {
         CATCH_UP
     }
 
+    /** A page without a successor ends a phase. */
+    private enum Phase {
+        /** A saved cursor can lie in the initial list of groups. The changes since that list began follow its last page. */
+        RESUMING,
+        READING,
+        CAUGHT_UP
+    }
+
     private final Feed feed;
     private final Queries queries;
     private final FollowStore store;
@@ -66,9 +74,8 @@ final class FollowLoop {
     private void readFeed() throws Exception {
         String cursor =
                 store.get(CURSOR_KEY).filter(saved -> !saved.equals(NONE)).orElse("");
-        // A saved cursor can lie in the list of existing groups, whose end does not include the changes since it began.
-        int endsLeft = cursor.isEmpty() ? 1 : 2;
-        while (mode == Mode.FOLLOW || endsLeft > 0) {
+        Phase phase = cursor.isEmpty() ? Phase.READING : Phase.RESUMING;
+        while (mode == Mode.FOLLOW || phase != Phase.CAUGHT_UP) {
             String after = cursor;
             Optional<Feed.Changes> page = unless(
                     ErrorCode.CLUSTER_CHANGED,
@@ -76,7 +83,7 @@ final class FollowLoop {
             if (page.isEmpty()) {
                 checkKnownGroups();
                 cursor = "";
-                endsLeft = 1;
+                phase = Phase.READING;
                 store.put(CURSOR_KEY, NONE);
                 continue;
             }
@@ -84,7 +91,7 @@ final class FollowLoop {
                 report(entry);
             }
             for (String user : page.get().erasedUsers()) {
-                calls.persist(() -> {
+                calls.retrying(() -> {
                     handler.onUserErased(user);
                     return user;
                 });
@@ -93,7 +100,9 @@ final class FollowLoop {
             if (!cursor.equals(after)) {
                 store.put(CURSOR_KEY, cursor);
             }
-            endsLeft = Math.max(0, endsLeft - (page.get().more() ? 0 : 1));
+            if (!page.get().more()) {
+                phase = phase == Phase.RESUMING ? Phase.READING : Phase.CAUGHT_UP;
+            }
         }
     }
 
@@ -139,7 +148,7 @@ final class FollowLoop {
 
     private void emit(FollowEvent event) throws Exception {
         inHandler = true;
-        calls.persist(() -> {
+        calls.retrying(() -> {
             handler.onEvent(event);
             return event;
         });

@@ -28,9 +28,7 @@ public final class Follower implements AutoCloseable {
             loop.run();
             ended.complete(null);
         } catch (Exception | Error failure) {
-            if (ended.getNumberOfDependents() == 0) {
-                LOGGER.error("the follower has ended", failure);
-            }
+            LOGGER.error("the feed reader has ended", failure);
             ended.completeExceptionally(failure);
         }
     }

@@ -82,6 +82,7 @@ final class FeedTest {
                 ChatCommands.unreact("bob", "a", 1, "x"),
                 OutboxCommands.retract("api", "a", 1),
                 scenario.next("api", Commands.setRole("a", "bob", Role.ROLE_ADMIN, false)),
+                scenario.next("api", Commands.announcements("a")),
                 scenario.next("bob", Commands.leaveGroup("a")),
                 BackEndCommands.putGroup("api", "shop", "a", "bob"),
                 scenario.next("api", Commands.remove("a", "cms", true)),

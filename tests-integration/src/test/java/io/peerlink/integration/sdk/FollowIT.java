@@ -4,6 +4,9 @@ import static io.peerlink.testing.Timeouts.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import io.peerlink.client.BackEnd;
 import io.peerlink.client.ClientBuilder;
 import io.peerlink.client.ErrorCode;
@@ -32,12 +35,14 @@ import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.slf4j.LoggerFactory;
 
 /** Tests that a copy which {@code follow} keeps equals the routers' history, in the three SDKs. They take turns with one state file. */
 @Tag("parallel")
@@ -174,7 +179,30 @@ final class FollowIT {
         }
     }
 
-    /** An erasure reaches its rooms over several ticks, so the follower may need several turns. */
+    @Test
+    void aFailureIsLoggedEvenAfterACallOfEnded() {
+        Logger logger = (Logger) LoggerFactory.getLogger(Follower.class);
+        ListAppender<ILoggingEvent> log = new ListAppender<>();
+        log.list = new CopyOnWriteArrayList<>();
+        log.start();
+        logger.addAppender(log);
+        CompletableFuture<Follower> started = new CompletableFuture<>();
+        try (Shop shop = new Shop()) {
+            shop.room("doomed", GroupSettings.none());
+            started.complete(shop.backEnd.follow(FollowStore.inMemory(), event -> {
+                started.join().ended();
+                throw new IOException("the copy is broken");
+            }));
+
+            await().until(() -> log.list.stream()
+                    .map(ILoggingEvent::getThrowableProxy)
+                    .anyMatch(failure -> failure != null && failure.getMessage().equals("the copy is broken")));
+        } finally {
+            logger.detachAppender(log);
+        }
+    }
+
+    /** An erasure reaches its rooms over several ticks, so the feed reader may need several turns. */
     private void assertEqualCopies(Sdk sdk, Shop shop, List<String> rooms) {
         await().pollInSameThread().untilAsserted(() -> {
             catchUp(sdk, shop, NEVER);

@@ -52,7 +52,7 @@ public final class FeedHandler {
                     ErrorCode.BAD_REQUEST, "a request cannot have both group and after", "omit one of them");
         }
         long waitMs = Pages.waitMs(request.getWaitMs());
-        // Without a cursor, even an empty page is news.
+        // A first read never waits, because the caller needs its cursor even if the page is empty.
         boolean waits = !request.getAfter().isEmpty() && !request.getAfter().equals(NOW);
         return new LongPoll<>(polls, queries, login, new Poll(IssuerCaller.of(login.caller()), request), closed)
                 .start(waits ? waitMs : 0);
