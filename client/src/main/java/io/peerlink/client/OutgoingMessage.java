@@ -1,5 +1,7 @@
 package io.peerlink.client;
 
+import static io.peerlink.text.FieldLimits.CONTENT_TYPE_LENGTH_MAX;
+
 import io.peerlink.client.encryption.ContentMetadata;
 import io.peerlink.client.outbox.PendingRequest;
 import io.peerlink.protocol.v1.Header;
@@ -23,7 +25,6 @@ public final class OutgoingMessage {
     private static final byte[] NO_BODY = {};
     private static final int KEY_LENGTH_MAX = 255;
     private static final int ORDER_KEY_BYTES_MAX = 128;
-    private static final int CONTENT_TYPE_LENGTH_MAX = 127;
 
     private final String to;
     private final byte[] body;

@@ -1,5 +1,11 @@
 package io.peerlink.cli.transfer;
 
+import static io.peerlink.text.FieldLimits.CONTENT_TYPE_LENGTH_MAX;
+import static io.peerlink.text.FieldLimits.DESCRIPTION_MAX;
+import static io.peerlink.text.FieldLimits.DISPLAY_NAME_MAX;
+import static io.peerlink.text.FieldLimits.TAGS_MAX;
+import static io.peerlink.text.FieldLimits.TITLE_MAX;
+
 import com.google.protobuf.ByteString;
 import io.peerlink.client.GroupRole;
 import io.peerlink.client.encryption.ContentMetadata;
@@ -99,7 +105,7 @@ final class LineParser {
                 user,
                 byName,
                 fields.flag("back_end").orElse(false),
-                fields.text("display_name").map(text -> label("display_name", text, 64)),
+                fields.text("display_name").map(text -> label("display_name", text, DISPLAY_NAME_MAX)),
                 fields.text("description").map(LineParser::description),
                 fields.texts("tags").map(LineParser::tags),
                 fields.flag("listed"),
@@ -108,14 +114,14 @@ final class LineParser {
 
     private static String description(String text) {
         String description = text.replace("\r\n", "\n");
-        label("description", description.replace('\n', ' '), 1_000);
+        label("description", description.replace('\n', ' '), DESCRIPTION_MAX);
         return description;
     }
 
     /** Returns the tags as the routers store them. */
     private static List<String> tags(List<String> tags) {
-        if (tags.size() > 16) {
-            throw new InvalidLine("a user can have at most 16 tags");
+        if (tags.size() > TAGS_MAX) {
+            throw new InvalidLine("a user can have at most " + TAGS_MAX + " tags");
         }
         return tags.stream()
                 .map(tag -> name("the tag", tag).toLowerCase(Locale.ROOT))
@@ -127,7 +133,7 @@ final class LineParser {
         fields.requireOnly(GROUP);
         return new Line.Group(
                 groupName(fields),
-                fields.text("title").map(text -> label("title", text, 100)),
+                fields.text("title").map(text -> label("title", text, TITLE_MAX)),
                 fields.text("retention").map(LineParser::retention),
                 fields.text("history").map(LineParser::isShared),
                 fields.flag("announcements"),
@@ -222,11 +228,11 @@ final class LineParser {
         }
         String type = fields.text("content_type").orElse(body.isValidUtf8() ? "" : "application/octet-stream");
         String contentType = text.isPresent() && !type.isEmpty() ? BodyCharset.labelledUtf8(type) : type;
-        if (contentType.length() > 127
+        if (contentType.length() > CONTENT_TYPE_LENGTH_MAX
                 || !contentType.chars().allMatch(c -> c >= ' ' && c <= '~')
                 || !BodyCharset.isSupported(contentType)) {
-            throw new InvalidLine(
-                    "content_type must be at most 127 printable ASCII characters, and name a supported charset if any");
+            throw new InvalidLine("content_type must be at most " + CONTENT_TYPE_LENGTH_MAX
+                    + " printable ASCII characters, and name a supported charset if any");
         }
         return new Line.Content(body, contentType, headers(fields));
     }

@@ -1,5 +1,7 @@
 package io.peerlink.client.encryption;
 
+import static io.peerlink.text.FieldLimits.CONTENT_TYPE_LENGTH_MAX;
+
 import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedOutputStream;
 import io.peerlink.client.identity.Identity;
@@ -26,7 +28,6 @@ final class Sealer {
     static final int SESSION_BYTES = 16;
 
     private static final int CONTENT_STEP_BYTES = 256;
-    private static final int CONTENT_TYPE_LENGTH_MAX = 127;
 
     private final Identity identity;
     private final EncryptionKey own;

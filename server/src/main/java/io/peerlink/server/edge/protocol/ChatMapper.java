@@ -1,5 +1,7 @@
 package io.peerlink.server.edge.protocol;
 
+import static io.peerlink.text.FieldLimits.TITLE_MAX;
+
 import io.peerlink.log.v1.ChatCommand;
 import io.peerlink.log.v1.Command;
 import io.peerlink.protocol.v1.ClearReactionRequest;
@@ -24,7 +26,6 @@ import java.util.function.BooleanSupplier;
 
 /** Validates edits, reactions, mutes and the settings of conversations, and builds their commands. Invalid input throws {@link RouterException}. */
 public final class ChatMapper {
-    private static final int TITLE_MAX = 100;
     private static final long RETENTION_MS_MIN = 1_000;
     /** The highest number that JSON carries exactly. */
     private static final long VERSION_MAX = (1L << 53) - 1;

@@ -1,5 +1,9 @@
 package io.peerlink.server.edge.protocol;
 
+import static io.peerlink.text.FieldLimits.DESCRIPTION_MAX;
+import static io.peerlink.text.FieldLimits.DISPLAY_NAME_MAX;
+import static io.peerlink.text.FieldLimits.TAGS_MAX;
+
 import io.peerlink.log.v1.Request;
 import io.peerlink.log.v1.SetProfile;
 import io.peerlink.protocol.v1.Profile;
@@ -13,9 +17,6 @@ import java.util.stream.Stream;
 
 /** Validates profiles, and derives the terms by which the directory finds them. */
 public final class ProfileMapper {
-    private static final int DISPLAY_NAME_MAX = 64;
-    private static final int DESCRIPTION_MAX = 1_000;
-    private static final int TAGS_MAX = 16;
     /** Normalization can turn one character into 18. */
     private static final int TERM_LENGTH_MAX = 64;
 

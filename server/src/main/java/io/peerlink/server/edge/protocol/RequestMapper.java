@@ -1,5 +1,7 @@
 package io.peerlink.server.edge.protocol;
 
+import static io.peerlink.text.FieldLimits.CONTENT_TYPE_LENGTH_MAX;
+
 import com.google.protobuf.ByteString;
 import com.google.protobuf.MessageLite;
 import io.peerlink.log.v1.CreateGroup;
@@ -37,7 +39,6 @@ import java.util.zip.CRC32C;
  * sequence number in the log like any other request, and a retry gets the same rejection on every router.
  */
 public final class RequestMapper {
-    private static final int CONTENT_TYPE_LENGTH_MAX = 127;
     private static final long TTL_MIN_MS = 1_000;
     private static final int PUBLISHED_LENGTH_MAX = 1_024;
     private static final int EXPIRED_ENTRIES_MAX = 1_000;
