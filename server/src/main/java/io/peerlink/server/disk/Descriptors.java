@@ -39,7 +39,7 @@ public final class Descriptors {
     }
 
     /** Returns true if a lack of descriptors can explain a failure. The C library translates its messages, so this method also counts. */
-    public static boolean explain(Throwable failure) {
+    public static boolean isShortage(Throwable failure) {
         return namesShortage(failure) || limit() - open() < FREE_MIN;
     }
 

@@ -43,7 +43,7 @@ public enum FatalFault {
         }
         boolean ofFiles = this == CANNOT_APPLY || this == LOG_NOT_WRITTEN;
         String advice =
-                ofFiles && Descriptors.explain(cause) ? "; no file descriptor is free: " + Descriptors.HINT : "";
+                ofFiles && Descriptors.isShortage(cause) ? "; no file descriptor is free: " + Descriptors.HINT : "";
         LOGGER.error("router halts with exit status {} ({}): {}{}", exitStatus, name(), reason, advice);
         Runtime.getRuntime().halt(exitStatus);
     }

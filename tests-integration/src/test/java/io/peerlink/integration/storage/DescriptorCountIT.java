@@ -40,7 +40,7 @@ final class DescriptorCountIT {
 
         public static void main(String[] args) throws IOException {
             IOException translated = new IOException("Zu viele offene Dateien");
-            System.out.println("explained: " + Descriptors.explain(translated));
+            System.out.println("explained: " + Descriptors.isShortage(translated));
             List<FileInputStream> held = new ArrayList<>();
             try {
                 while (true) {
@@ -48,7 +48,7 @@ final class DescriptorCountIT {
                 }
             } catch (FileNotFoundException e) {
                 System.out.println("open: " + Descriptors.open());
-                System.out.println("explained: " + Descriptors.explain(translated));
+                System.out.println("explained: " + Descriptors.isShortage(translated));
             }
             for (FileInputStream file : held) {
                 file.close();

@@ -111,7 +111,7 @@ public final class CheckpointVerifier implements AutoCloseable {
             }
             return newest != null;
         } catch (CheckpointException e) {
-            boolean postponed = !(e instanceof DamagedFileException) && Descriptors.explain(e);
+            boolean postponed = !(e instanceof DamagedFileException) && Descriptors.isShortage(e);
             if (!postponed && newest != null && Files.isDirectory(newest.directory())) {
                 throw e;
             }

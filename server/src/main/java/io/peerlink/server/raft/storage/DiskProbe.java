@@ -51,7 +51,7 @@ public final class DiskProbe implements Runnable {
             }
         } catch (IOException e) {
             // Only the opening throws this type, so a failed write or sync always halts.
-            if (e instanceof FileSystemException && Descriptors.explain(e)) {
+            if (e instanceof FileSystemException && Descriptors.isShortage(e)) {
                 LOGGER.warn("cannot probe the disk, because no file descriptor is free; {}", Descriptors.HINT);
             } else {
                 halt.halt(FatalFault.LOG_NOT_WRITTEN, "failed to sync " + file + ": " + e, e);
