@@ -20,9 +20,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -34,8 +31,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LocalCluster implements AutoCloseable {
     private static final Duration CALL_LIMIT = Duration.ofSeconds(2);
-    /** A digest reads the whole state. */
-    private static final Duration DIGEST_LIMIT = Duration.ofMinutes(1);
 
     private final Path home;
     private final Path directory;
@@ -46,8 +41,10 @@ public final class LocalCluster implements AutoCloseable {
     private final List<LocalRouter> routers = new ArrayList<>();
     private final List<Integer> ports = new ArrayList<>();
     private RouterTrust trust = RouterTrust.plainText();
-    private Optional<Identity> operator = Optional.empty();
     private boolean web;
+
+    /** Signs this object's queries, if the routers require that. */
+    Optional<Identity> operator = Optional.empty();
 
     private LocalCluster(Path home, Path directory, String extraConfig) {
         this.home = home;
@@ -75,20 +72,6 @@ public final class LocalCluster implements AutoCloseable {
                         .toList(),
                 places);
         return cluster;
-    }
-
-    /**
-     * Configures an additional router without starting it. Its configuration lists the existing routers and itself. Their configurations do
-     * not change.
-     */
-    public LocalRouter prepareRouter(String id) {
-        return prepareRouter(id, RouterPlacement.LOOPBACK);
-    }
-
-    /** Like {@link #prepareRouter(String)}, with a placement. */
-    public LocalRouter prepareRouter(String id, RouterPlacement place) {
-        prepareRouters(List.of(id), List.of(place));
-        return router(id);
     }
 
     /** Configures a replacement for a stopped router, with the same addresses and a new data directory. */
@@ -121,13 +104,8 @@ public final class LocalCluster implements AutoCloseable {
         return this;
     }
 
-    /** Sets the operator that signs this object's queries. The routers' configuration must list it. */
-    public LocalCluster operatedBy(Identity identity) {
-        operator = Optional.of(identity);
-        return this;
-    }
-
-    private void prepareRouters(List<String> ids, List<RouterPlacement> places) {
+    /** Configures routers without starting them. Their configurations also list the existing routers, whose own do not change. */
+    void prepareRouters(List<String> ids, List<RouterPlacement> places) {
         try {
             Files.createDirectories(directory);
             List<LocalRouter.Addresses> listening = new ArrayList<>();
@@ -241,13 +219,14 @@ public final class LocalCluster implements AutoCloseable {
         }
     }
 
+    ClusterClient client(Duration callLimit) {
+        return new ClusterClient(callLimit, trust, operator);
+    }
+
     /** Returns a router's status, or empty if it does not respond. */
-    public Optional<RouterInfo> info(LocalRouter router, boolean withDigest) {
-        try (ClusterClient cluster = new ClusterClient(withDigest ? DIGEST_LIMIT : CALL_LIMIT, trust, operator)) {
-            return Optional.of(
-                    withDigest
-                            ? cluster.routerWithDigest(router.clientAddress())
-                            : cluster.router(router.clientAddress()));
+    public Optional<RouterInfo> info(LocalRouter router) {
+        try (ClusterClient cluster = client(CALL_LIMIT)) {
+            return Optional.of(cluster.router(router.clientAddress()));
         } catch (PeerLinkException e) {
             return Optional.empty();
         }
@@ -258,38 +237,18 @@ public final class LocalCluster implements AutoCloseable {
      * may have been wiped. Until then, a three-router cluster cannot survive the loss of its leader.
      */
     public boolean canElect(LocalRouter router) {
-        return info(router, false)
+        return info(router)
                 .filter(info -> info.leader().isPresent() && info.log().committed() > 0)
                 .isPresent();
     }
 
     /** Returns true if the router responds and the newest log format that it supports is in force. */
     public boolean hasNewestFormat(LocalRouter router) {
-        try (ClusterClient cluster = new ClusterClient(CALL_LIMIT, trust, operator)) {
+        try (ClusterClient cluster = client(CALL_LIMIT)) {
             LogFormats formats = cluster.logFormats(router.clientAddress());
             return formats.inForce() == formats.supported();
         } catch (PeerLinkException e) {
             return false;
-        }
-    }
-
-    /**
-     * Returns the status and digest of each running router that responds. The queries run in parallel, because the leader's tick appends an
-     * entry every second.
-     */
-    public List<RouterInfo> digests() {
-        ExecutorService executor = Executors.newCachedThreadPool();
-        try {
-            List<CompletableFuture<Optional<RouterInfo>>> responses = routers.stream()
-                    .filter(LocalRouter::isRunning)
-                    .map(router -> CompletableFuture.supplyAsync(() -> info(router, true), executor))
-                    .toList();
-            return responses.stream()
-                    .map(CompletableFuture::join)
-                    .flatMap(Optional::stream)
-                    .toList();
-        } finally {
-            executor.shutdown();
         }
     }
 

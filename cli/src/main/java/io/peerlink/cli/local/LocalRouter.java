@@ -27,7 +27,7 @@ public final class LocalRouter {
     private volatile @Nullable Process process;
 
     private @Nullable Supplier<List<String>> webUrls;
-    private RouterLauncher launcher = RouterLauncher.CHILD_PROCESS;
+    RouterLauncher launcher = RouterLauncher.CHILD_PROCESS;
 
     /** The router's addresses as host:port: for gRPC clients, routers, monitoring and the HTTP API. */
     record Addresses(String client, String raft, String http, String web) {}
@@ -76,11 +76,6 @@ public final class LocalRouter {
     /** Enables the HTTP API, in development mode, from the next start. */
     void enableWeb(Supplier<List<String>> urls) {
         webUrls = urls;
-    }
-
-    /** Sets how this router is started, from its next start. */
-    public void launchWith(RouterLauncher how) {
-        launcher = how;
     }
 
     /** The address of the HTTP API, as host:port; see {@link LocalCluster#withWeb}. */

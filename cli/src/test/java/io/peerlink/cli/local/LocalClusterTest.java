@@ -23,9 +23,9 @@ final class LocalClusterTest {
     @Test
     void newRouterDoesNotListForgottenRouters() throws IOException {
         LocalCluster cluster = LocalCluster.prepare(directory, directory, 3, "");
-        cluster.forget(cluster.prepareRouter("n4"));
+        cluster.forget(add(cluster, "n4"));
 
-        assertEquals(List.of("n1", "n2", "n3", "n5"), listed(cluster.prepareRouter("n5")));
+        assertEquals(List.of("n1", "n2", "n3", "n5"), listed(add(cluster, "n5")));
     }
 
     @Test
@@ -38,7 +38,7 @@ final class LocalClusterTest {
         assertEquals(List.of("n2", "n3", "n4"), listed(cluster.prepareSuccessor(first, "n4")));
         cluster.prepareSuccessor(second, "n5");
         cluster.forget(second);
-        assertEquals(List.of("n3", "n4", "n5", "n6"), listed(cluster.prepareRouter("n6")));
+        assertEquals(List.of("n3", "n4", "n5", "n6"), listed(add(cluster, "n6")));
     }
 
     @Test
@@ -60,5 +60,10 @@ final class LocalClusterTest {
                 .map(entry -> entry.group(1))
                 .sorted()
                 .toList();
+    }
+
+    private static LocalRouter add(LocalCluster cluster, String id) {
+        cluster.prepareRouters(List.of(id), List.of(RouterPlacement.LOOPBACK));
+        return cluster.router(id);
     }
 }

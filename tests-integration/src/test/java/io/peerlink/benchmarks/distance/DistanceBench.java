@@ -129,7 +129,7 @@ public final class DistanceBench implements Callable<Integer> {
             Polling.until(
                     "the follower to catch up",
                     PATIENCE,
-                    () -> cluster.info(follower, false)
+                    () -> cluster.info(follower)
                             .filter(info -> info.log().applied() >= offered.committed())
                             .isPresent());
             if (info(cluster, follower).log().checkpoint() != offered.checkpoint()) {
@@ -156,6 +156,6 @@ public final class DistanceBench implements Callable<Integer> {
     }
 
     private static RouterInfo info(LocalCluster cluster, LocalRouter router) {
-        return cluster.info(router, false).orElseThrow();
+        return cluster.info(router).orElseThrow();
     }
 }

@@ -4,6 +4,7 @@ import static io.peerlink.testing.Timeouts.LONG_PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.peerlink.cli.local.ClusterInternals;
 import io.peerlink.cli.local.LocalCluster;
 import io.peerlink.cli.local.LocalRouter;
 import io.peerlink.client.admin.RouterInfo;
@@ -43,14 +44,14 @@ record Replicas(LocalCluster cluster) {
     private List<RouterInfo.StateDigest> digestsBetweenTicks() {
         await("equal applied indexes")
                 .until(this::statuses, found -> agree(found, info -> info.log().applied()));
-        return cluster.digests().stream()
+        return ClusterInternals.digests(cluster).stream()
                 .flatMap(info -> info.digest().stream())
                 .toList();
     }
 
     private List<RouterInfo> statuses() {
         return cluster.routers().stream()
-                .flatMap(router -> cluster.info(router, false).stream())
+                .flatMap(router -> cluster.info(router).stream())
                 .toList();
     }
 

@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.peerlink.cli.local.ClusterInternals;
 import io.peerlink.cli.local.LocalCluster;
 import io.peerlink.cli.local.LocalRouter;
+import io.peerlink.cli.local.RouterPlacement;
 import io.peerlink.client.admin.ClusterAdmin;
 import io.peerlink.client.admin.ClusterClient;
 import io.peerlink.client.admin.RouterInfo;
@@ -133,9 +135,9 @@ final class RollingUpgrade {
 
     private void refusesToAddAnOldRouter() throws IOException {
         install(release.home());
-        LocalRouter old = cluster.prepareRouter("n4");
+        LocalRouter old = ClusterInternals.prepareRouter(cluster, "n4", RouterPlacement.LOOPBACK);
         old.join();
-        await().atMost(LONG_PATIENCE).until(() -> cluster.info(old, false).isPresent());
+        await().atMost(LONG_PATIENCE).until(() -> cluster.info(old).isPresent());
         assertThatThrownBy(() ->
                         admin().add(new RouterInfo.RouterAddress(old.id(), old.clientAddress(), old.raftAddress())))
                 .hasMessageContaining("n4 supports log format " + releasedFormat);
@@ -172,7 +174,7 @@ final class RollingUpgrade {
                             router.id() + " or a client halted",
                             () -> !router.isRunning()
                                     || !loads.values().stream().allMatch(Process::isAlive))
-                    .until(() -> cluster.info(router, false)
+                    .until(() -> cluster.info(router)
                             .filter(info -> info.log().applied() >= target)
                             .isPresent());
         }

@@ -16,6 +16,7 @@ import io.grpc.StatusRuntimeException;
 import io.grpc.TlsChannelCredentials;
 import io.grpc.TlsServerCredentials;
 import io.grpc.stub.StreamObserver;
+import io.peerlink.cli.local.ClusterInternals;
 import io.peerlink.cli.local.LocalCluster;
 import io.peerlink.cli.local.LocalRouter;
 import io.peerlink.cli.local.OperatorEntry;
@@ -100,13 +101,14 @@ final class RemoteAccessIT {
         ClusterCertificates made = ClusterCertificates.create(directory.resolve("tls"));
         shown = made.issue(places.stream().map(RouterPlacement::host).toList(), Duration.ofDays(1), false);
         trust = RouterTrust.authority(made.authority());
-        LocalCluster cluster = LocalCluster.prepare(
-                        Distribution.home(),
-                        directory.resolve("cluster"),
-                        places,
-                        CONFIG + ClusterCertificates.configuration(shown))
-                .trusting(trust)
-                .operatedBy(OPERATOR);
+        LocalCluster cluster = ClusterInternals.operatedBy(
+                OPERATOR,
+                LocalCluster.prepare(
+                                Distribution.home(),
+                                directory.resolve("cluster"),
+                                places,
+                                CONFIG + ClusterCertificates.configuration(shown))
+                        .trusting(trust));
         running = cluster;
         Clusters.start(cluster);
     }
@@ -134,7 +136,7 @@ final class RemoteAccessIT {
         List<Set<String>> looks = new ArrayList<>(List.of(Set.of()));
         await().until(() -> {
             Set<String> last = looks.get(looks.size() - 1);
-            looks.add(cluster().digests().stream()
+            looks.add(ClusterInternals.digests(cluster()).stream()
                     .flatMap(info -> info.digest().stream())
                     .map(RouterInfo.StateDigest::content)
                     .collect(Collectors.toSet()));
@@ -205,12 +207,13 @@ final class RemoteAccessIT {
     @Test
     void withoutTlsTheRouterWarnsAndRegistrationNeedsAnInvite() throws IOException {
         RouterPlacement place = Objects.requireNonNull(ground).place(0, Map.of());
-        try (LocalCluster open = LocalCluster.prepare(
+        try (LocalCluster open = ClusterInternals.operatedBy(
+                OPERATOR,
+                LocalCluster.prepare(
                         Distribution.home(),
                         directory.resolve("insecure"),
                         List.of(place),
-                        "insecure = true\naccess { " + OperatorEntry.of(OPERATOR) + " }")
-                .operatedBy(OPERATOR)) {
+                        "insecure = true\naccess { " + OperatorEntry.of(OPERATOR) + " }"))) {
             LocalRouter router = Clusters.start(open);
 
             assertThat(refusal(Identity.generate("stranger"), RouterTrust.plainText(), open.servers()))

@@ -123,7 +123,7 @@ final class BackupIT {
                             again.exitStatus() == CONFLICT && again.output().contains("data of router n1"));
             Clusters.start(restored);
             for (LocalRouter router : restored.routers()) {
-                await().until(() -> restored.info(router, false)
+                await().until(() -> restored.info(router)
                         .filter(info -> info.log().applied() > ofLeader.index())
                         .isPresent());
             }

@@ -206,7 +206,7 @@ final class DataDirectoryIT {
                     .contains("error: the router cannot start")
                     .contains("is in use: this router is already running")
                     .doesNotContain("\tat ");
-            assertThat(first.info(first.routers().get(0), false)).isPresent();
+            assertThat(first.info(first.routers().get(0))).isPresent();
         }
     }
 }

@@ -150,7 +150,7 @@ final class FullDisksIT {
     }
 
     private long term() {
-        return cluster.info(cluster.awaitLeader(PATIENCE), false).orElseThrow().term();
+        return cluster.info(cluster.awaitLeader(PATIENCE)).orElseThrow().term();
     }
 
     private static Path vote(LocalRouter router) {

@@ -4,6 +4,7 @@ import static io.peerlink.testing.Timeouts.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.peerlink.cli.local.ClusterInternals;
 import io.peerlink.cli.local.LocalCluster;
 import io.peerlink.cli.local.LocalRouter;
 import io.peerlink.cli.local.RouterPlacement;
@@ -53,9 +54,10 @@ final class OverlookedRouterIT {
     @Test
     void aVoterAndAnAddedListenerStopNoRestoredVoter() throws IOException {
         try (LocalCluster cluster = prepare(3, 0)) {
-            LocalRouter listener = cluster.prepareRouter("l4", RouterPlacement.LOOPBACK.asListener(true));
+            LocalRouter listener =
+                    ClusterInternals.prepareRouter(cluster, "l4", RouterPlacement.LOOPBACK.asListener(true));
             listener.join();
-            await().until(() -> cluster.info(listener, false).isPresent());
+            await().until(() -> cluster.info(listener).isPresent());
             new ClusterAdmin(cluster.servers(), PATIENCE)
                     .add(new RouterAddress("l4", listener.clientAddress(), listener.raftAddress(), true));
             awaitReady(listener);

@@ -66,7 +66,7 @@ final class TrialRestoreIT {
             long term = PRODUCTION.info(shared).term();
             trial.routers().forEach(LocalRouter::start);
             LocalRouter trialLeader = trial.awaitLeader(PATIENCE);
-            assertThat(trial.info(trialLeader, false).orElseThrow().term()).isGreaterThan(term);
+            assertThat(trial.info(trialLeader).orElseThrow().term()).isGreaterThan(term);
 
             DeliveryLedger ledger = new DeliveryLedger();
             try (TestPeer alice = new TestPeer("alice", List.of(shared.clientAddress()), ledger);

@@ -3,6 +3,7 @@ package io.peerlink.integration.support;
 import static io.peerlink.testing.Timeouts.PATIENCE;
 import static org.awaitility.Awaitility.await;
 
+import io.peerlink.cli.local.ClusterInternals;
 import io.peerlink.cli.local.LocalCluster;
 import io.peerlink.cli.local.LocalRouter;
 import java.io.UncheckedIOException;
@@ -14,7 +15,7 @@ public final class Clusters {
 
     /** Makes the cluster's routers run in the test's JVM. */
     public static LocalCluster inThisJvm(LocalCluster cluster) {
-        cluster.routers().forEach(router -> router.launchWith(RouterInJvm::start));
+        cluster.routers().forEach(router -> ClusterInternals.launchWith(router, RouterInJvm::start));
         return cluster;
     }
 

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.peerlink.cli.error.CliException;
+import io.peerlink.cli.local.ClusterInternals;
 import io.peerlink.cli.local.LocalCluster;
 import io.peerlink.cli.local.LocalRouter;
 import io.peerlink.cli.local.OperatorEntry;
@@ -174,11 +175,13 @@ public final class TestCluster
         RouterPlacement place = new RouterPlacement(RouterPlacement.LOOPBACK.host(), List.of(), environment);
         prepared = LocalCluster.prepare(Distribution.home(), directory, place.times(size, listeners), whole)
                 .trusting(trust());
-        operator.ifPresent(prepared::operatedBy);
+        operator.ifPresent(identity -> ClusterInternals.operatedBy(identity, prepared));
         if (web) {
             prepared.withWeb();
         }
-        prepared.routers().stream().skip(processes).forEach(router -> router.launchWith(RouterInJvm::start));
+        prepared.routers().stream()
+                .skip(processes)
+                .forEach(router -> ClusterInternals.launchWith(router, RouterInJvm::start));
         cluster = prepared;
         Thread hook = new Thread(prepared::close, "kill-routers");
         Runtime.getRuntime().addShutdownHook(hook);
@@ -208,7 +211,7 @@ public final class TestCluster
             }
             ProcessBudget.reserve(context, wanted);
             routers().get(0).stop();
-            routers().get(0).launchWith(RouterLauncher.CHILD_PROCESS);
+            ClusterInternals.launchWith(routers().get(0), RouterLauncher.CHILD_PROCESS);
             processes = 1;
         }
         if (manuallyStarted) {
@@ -229,7 +232,7 @@ public final class TestCluster
         reportFailure(context);
         if (processes > ProcessBudget.of(context.getRequiredTestClass())) {
             kill(routers().get(0));
-            routers().get(0).launchWith(RouterInJvm::start);
+            ClusterInternals.launchWith(routers().get(0), RouterInJvm::start);
             processes = 0;
         }
     }
@@ -393,12 +396,12 @@ public final class TestCluster
 
     /** Configures an additional router without starting it. */
     public LocalRouter prepareRouter(String id) {
-        return cluster().prepareRouter(id);
+        return ClusterInternals.prepareRouter(cluster(), id, RouterPlacement.LOOPBACK);
     }
 
     /** Configures an additional listener without starting it. */
     public LocalRouter prepareListener(String id) {
-        return cluster().prepareRouter(id, RouterPlacement.LOOPBACK.asListener(true));
+        return ClusterInternals.prepareRouter(cluster(), id, RouterPlacement.LOOPBACK.asListener(true));
     }
 
     /** Configures a replacement at the addresses of a stopped router, without starting it. */
@@ -455,17 +458,17 @@ public final class TestCluster
 
     /** Returns a router's status. */
     public RouterInfo info(LocalRouter router) {
-        return cluster().info(router, false).orElseThrow();
+        return cluster().info(router).orElseThrow();
     }
 
     /** Returns a router's state digest, or empty if it does not respond. */
     public Optional<RouterInfo.StateDigest> digest(LocalRouter router) {
-        return cluster().info(router, true).flatMap(RouterInfo::digest);
+        return ClusterInternals.digest(cluster(), router).flatMap(RouterInfo::digest);
     }
 
     /** Returns a router's status, or empty if it does not respond. */
     public Optional<RouterInfo> find(LocalRouter router) {
-        return cluster().info(router, false);
+        return cluster().info(router);
     }
 
     /** Waits until all running routers hold the same state; traffic must have ended. */
@@ -485,7 +488,7 @@ public final class TestCluster
         await("equal " + what).atMost(LONG_PATIENCE).pollInterval(POLL).untilAsserted(() -> {
             int running =
                     (int) routers().stream().filter(LocalRouter::isRunning).count();
-            List<Object> digests = cluster().digests().stream()
+            List<Object> digests = ClusterInternals.digests(cluster()).stream()
                     .flatMap(info -> info.digest().map(part).stream())
                     .toList();
             assertThat(digests).hasSize(running).allMatch(digest -> digest.equals(digests.get(0)));

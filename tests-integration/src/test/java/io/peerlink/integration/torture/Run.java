@@ -1,5 +1,6 @@
 package io.peerlink.integration.torture;
 
+import io.peerlink.cli.local.ClusterInternals;
 import io.peerlink.cli.local.LocalCluster;
 import io.peerlink.cli.local.LocalRouter;
 import io.peerlink.cli.local.OperatorEntry;
@@ -84,9 +85,10 @@ final class Run implements AutoCloseable {
         Path directory = plan.directory();
         ground = Environment.setUp(plan.needs(), plan.routers(), directory);
         endpoint = new WebhookEndpoint(ground.harnessHost());
-        cluster = LocalCluster.prepare(
-                        plan.home(), ground.clusterDirectory(), places(plan, ground), config(plan, endpoint))
-                .operatedBy(Members.OPERATOR)
+        cluster = ClusterInternals.operatedBy(
+                        Members.OPERATOR,
+                        LocalCluster.prepare(
+                                plan.home(), ground.clusterDirectory(), places(plan, ground), config(plan, endpoint)))
                 .withWeb();
         history = new HistoryWriter(directory.resolve("nemesis.history"));
         settings = new ClientSettings(
@@ -288,7 +290,7 @@ final class Run implements AutoCloseable {
         RouterInfo info = Waiting.value(
                 "a router tells the cluster's id",
                 DIGEST_LIMIT,
-                () -> cluster.leader().flatMap(leader -> cluster.info(leader, false)));
+                () -> cluster.leader().flatMap(leader -> cluster.info(leader)));
         return OperatorToken.create(Members.OPERATOR, info.clusterId(), Duration.ofHours(1));
     }
 
@@ -300,7 +302,7 @@ final class Run implements AutoCloseable {
                 plan.rate() > 0 ? LARGE_DIGEST_LIMIT : DIGEST_LIMIT,
                 () -> {
                     answers.clear();
-                    answers.addAll(cluster.digests());
+                    answers.addAll(ClusterInternals.digests(cluster));
                     return answers.size() == cluster.routers().size()
                             && answers.stream()
                                             .map(info -> info.digest().map(RouterInfo.StateDigest::index))

@@ -50,7 +50,7 @@ final class ClockJump implements Fault {
         return mark != null
                 && mark.isFollowedBy("the clock is off by " + jump.toMillis() + " ms")
                 && stage.cluster()
-                        .info(mark.router(), false)
+                        .info(mark.router())
                         .filter(info -> isOff(Duration.between(Instant.now(), info.clock())))
                         .isPresent();
     }

@@ -62,7 +62,7 @@ record LaggingFollower(LocalRouter router, long known) {
     /** Returns true if the follower runs from a received checkpoint. */
     boolean hasInstalled(Stage stage) {
         return stage.cluster()
-                .info(router, false)
+                .info(router)
                 .filter(info -> info.log().applied() > known)
                 .isPresent();
     }

@@ -59,7 +59,7 @@ public final class LoadCheck {
             long committed = stage.leaderInfo().log().committed();
             Waiting.pass(LAG_MAX);
             behind.removeIf(router -> stage.cluster()
-                    .info(router, false)
+                    .info(router)
                     .filter(info -> info.log().applied() >= committed)
                     .isPresent());
             return behind.isEmpty();

@@ -1,5 +1,6 @@
 package io.peerlink.integration.torture.nemesis;
 
+import io.peerlink.cli.local.ClusterInternals;
 import io.peerlink.cli.local.LocalRouter;
 import io.peerlink.client.ErrorCode;
 import io.peerlink.client.PeerLinkException;
@@ -47,12 +48,10 @@ public final class Members {
     static LocalRouter joinSpare(Stage stage, Random random) {
         List<LocalRouter> before = stage.cluster().routers();
         boolean listener = before.stream().anyMatch(LocalRouter::isListener) && random.nextBoolean();
-        LocalRouter added = stage.cluster()
-                .prepareRouter(
-                        freshId(stage),
-                        stage.ground()
-                                .sparePlace(before.get(before.size() - 1).place())
-                                .asListener(listener));
+        LocalRouter added = ClusterInternals.prepareRouter(
+                stage.cluster(),
+                freshId(stage),
+                stage.ground().sparePlace(before.get(before.size() - 1).place()).asListener(listener));
         join(stage, added);
         return added;
     }
@@ -61,7 +60,7 @@ public final class Members {
         Waiting.until(
                 newcomer.id() + " answers",
                 Stage.RECOVERY_LIMIT,
-                () -> stage.cluster().info(newcomer, false).isPresent());
+                () -> stage.cluster().info(newcomer).isPresent());
     }
 
     /** Treats UNKNOWN_ROUTER as success: an earlier attempt removed the router, but its response was lost. */
@@ -83,9 +82,9 @@ public final class Members {
     static boolean hasCaughtUp(Stage stage, LocalRouter router) {
         return stage.cluster()
                 .leader()
-                .flatMap(leader -> stage.cluster().info(leader, false))
+                .flatMap(leader -> stage.cluster().info(leader))
                 .flatMap(leader -> stage.cluster()
-                        .info(router, false)
+                        .info(router)
                         .filter(info -> info.log().applied() >= leader.log().committed()))
                 .isPresent();
     }

@@ -53,7 +53,7 @@ final class MembershipUnderKill implements Fault {
         LocalRouter added = newcomer;
         return added != null
                 && stage.cluster()
-                        .info(stage.leader(), false)
+                        .info(stage.leader())
                         .filter(info -> info.routers().contains(Members.address(added)))
                         .isPresent();
     }

@@ -45,7 +45,7 @@ final class NarrowLink implements Fault {
         long missed = Waiting.value(
                         "the leader tells its commit index",
                         Stage.RECOVERY_LIMIT,
-                        () -> stage.cluster().info(stage.leader(), false))
+                        () -> stage.cluster().info(stage.leader()))
                 .log()
                 .committed();
         if (random.nextBoolean()) {
@@ -57,7 +57,7 @@ final class NarrowLink implements Fault {
                 victim.id() + " catches up over a narrow link",
                 Stage.RECOVERY_LIMIT.multipliedBy(2),
                 () -> stage.cluster()
-                        .info(victim, false)
+                        .info(victim)
                         .filter(info -> info.log().applied() >= missed)
                         .isPresent());
         caughtUp = true;

@@ -37,7 +37,7 @@ public record Stage(
 
     /** Waits for a ready leader, and returns its status. */
     RouterInfo leaderInfo() {
-        return Waiting.value("the leader tells its status", RECOVERY_LIMIT, () -> cluster.info(leader(), false));
+        return Waiting.value("the leader tells its status", RECOVERY_LIMIT, () -> cluster.info(leader()));
     }
 
     /** All routers but this one. */
@@ -100,8 +100,6 @@ public record Stage(
     }
 
     boolean followsLeader(LocalRouter router) {
-        return cluster.info(router, false)
-                .filter(info -> info.leader().isPresent())
-                .isPresent();
+        return cluster.info(router).filter(info -> info.leader().isPresent()).isPresent();
     }
 }

@@ -199,7 +199,7 @@ final class FailoverBench {
 
     private boolean allInSync() {
         List<RouterInfo> routers = cluster.routers().stream()
-                .map(router -> cluster.info(router, false))
+                .map(router -> cluster.info(router))
                 .flatMap(Optional::stream)
                 .toList();
         long committed = routers.stream()

@@ -98,7 +98,7 @@ final class RecoveryBench {
         Polling.until(
                 "a response from " + successor.id(),
                 TIMEOUT,
-                () -> cluster.info(successor, false).isPresent());
+                () -> cluster.info(successor).isPresent());
         admin().replace(
                         lost.id(),
                         new RouterAddress(successor.id(), successor.clientAddress(), successor.raftAddress()));
@@ -117,7 +117,7 @@ final class RecoveryBench {
     }
 
     private RouterInfo info(LocalRouter router) {
-        return cluster.info(router, false)
+        return cluster.info(router)
                 .orElseThrow(() -> new CliException(ExitCode.FAILED, "STUCK", router.id() + " does not respond", ""));
     }
 
@@ -130,7 +130,7 @@ final class RecoveryBench {
         Polling.until(
                 router.id() + " to catch up",
                 TIMEOUT,
-                () -> cluster.info(router, false)
+                () -> cluster.info(router)
                         .map(info -> info.log().applied() >= committed)
                         .orElse(false));
     }

@@ -241,7 +241,7 @@ final class OnlineBench implements AutoCloseable {
     private static RouterInfo leaderOf(LocalCluster cluster) throws InterruptedException {
         List<RouterInfo> found = new ArrayList<>();
         Polling.until("the leader's status", SETTLE_LIMIT, () -> {
-            cluster.info(cluster.awaitLeader(SETTLE_LIMIT), false).ifPresent(found::add);
+            cluster.info(cluster.awaitLeader(SETTLE_LIMIT)).ifPresent(found::add);
             return !found.isEmpty();
         });
         return found.get(0);
