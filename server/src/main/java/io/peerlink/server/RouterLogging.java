@@ -30,7 +30,7 @@ import java.util.TreeMap;
  * <p>Logback loads this class as a service. It applies only if the start script sets the system property {@value #LEVELS} to a file of log
  * levels and no Logback configuration file is set.
  *
- * <p>The configuration is in code because parsing XML slows down startup; see docs/performance-notes.md.
+ * <p>The configuration is in code because parsing XML slows down startup; see docs/internals/performance-notes.md.
  */
 public final class RouterLogging extends ContextAwareBase implements Configurator {
     static final boolean JSON = "json".equals(System.getenv("PEERLINK_LOG_FORMAT"));

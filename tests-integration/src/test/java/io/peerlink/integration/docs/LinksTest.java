@@ -82,9 +82,10 @@ final class LinksTest {
     /** Returns the README, the manual and the modules' own pages. */
     private static List<Path> pages() throws IOException {
         try (Stream<Path> tree = Files.walk(Checkout.root(), 2);
-                Stream<Path> guide = Files.list(Checkout.root().resolve("docs/guide"))) {
-            return Stream.concat(tree, guide)
+                Stream<Path> manual = Files.walk(Checkout.root().resolve("docs"))) {
+            return Stream.concat(tree, manual)
                     .filter(path -> path.toString().endsWith(".md"))
+                    .distinct()
                     .toList();
         }
     }

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Pastes the manual's Java examples into the program of {@code docs/patterns.md}, and runs it as that page says. */
+/** Pastes the manual's Java examples into the program of {@code docs/java-sdk.md}, and runs it as that page says. */
 @Tag("parallel")
 @Tag("extended")
 final class PastedExamplesIT {
@@ -26,9 +26,9 @@ final class PastedExamplesIT {
 
     @Test
     void theProgramRunsEveryExample(@TempDir Path directory) throws IOException, InterruptedException {
-        List<String> patterns = blocks("patterns.md");
-        List<String> examples = List.of(blocks("services.md").get(0), patterns.get(1), patterns.get(2));
-        String program = patterns.get(0)
+        List<String> sdk = blocks("java-sdk.md");
+        List<String> examples = List.of(blocks("services.md").get(0), sdk.get(2), sdk.get(3));
+        String program = sdk.get(1)
                 .replace("localhost:7401", ROUTER.address())
                 .replace("// Paste the example here.", "{" + String.join("}{", examples) + "}");
         Files.writeString(directory.resolve("Example.java"), program);

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Runs the examples of {@code docs/patterns.md}, and kills the leader when an example prints its first line. */
+/** Runs the examples of {@code docs/java-sdk.md}, and kills the leader when an example prints its first line. */
 @Tag("parallel")
 @Tag("extended")
 final class PatternsIT extends SdkFixture {

@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Checks that the manual shows the examples that {@link PatternsIT} runs. */
 final class PatternsTest {
     @ParameterizedTest
-    @CsvSource({"JobsExample,services", "RequestExample,patterns", "ChatExample,patterns"})
+    @CsvSource({"JobsExample,services", "RequestExample,java-sdk", "ChatExample,java-sdk"})
     void thePageShowsTheExampleThatRuns(String name, String page) throws IOException {
         String source = Files.readString(Checkout.root()
                 .resolve("tests-integration/src/test/java/io/peerlink/integration/docs/" + name + ".java"));

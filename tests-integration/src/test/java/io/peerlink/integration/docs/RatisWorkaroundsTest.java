@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Keeps the table in docs/ratis-workarounds.md consistent with the markers in the code. */
+/** Keeps the table in docs/internals/ratis-workarounds.md consistent with the markers in the code. */
 final class RatisWorkaroundsTest {
     private static final Pattern MARKER = Pattern.compile("// Ratis workaround: (\\S+)");
     private static final Pattern ROW = Pattern.compile("(?m)^\\| `([a-z-]+)` \\|[^|]+\\| `(\\w+)` \\|");
@@ -42,7 +42,7 @@ final class RatisWorkaroundsTest {
     }
 
     private static String page() throws IOException {
-        return Files.readString(Checkout.root().resolve("docs/ratis-workarounds.md"));
+        return Files.readString(Checkout.root().resolve("docs/internals/ratis-workarounds.md"));
     }
 
     private static List<Path> sources(String directory) throws IOException {
