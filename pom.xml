@@ -44,6 +44,7 @@
     <spotless.check.skip>true</spotless.check.skip>
     <!-- Skips the release archives, the bill of materials, the shaded jar, and the jars of sources and Javadoc. -->
     <release.skip>false</release.skip>
+    <sbom.skip>${release.skip}</sbom.skip>
     <optimize.skip>false</optimize.skip>
     <!-- The tag of the unit tests that only the extended and long suites run. -->
     <unit.excluded>extended</unit.excluded>

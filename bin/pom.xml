@@ -23,7 +23,7 @@
       <plugin>
         <groupId>org.cyclonedx</groupId><artifactId>cyclonedx-maven-plugin</artifactId>
         <configuration>
-          <skip>${release.skip}</skip>
+          <skip>${sbom.skip}</skip>
           <projectType>application</projectType>
           <outputFormat>json</outputFormat>
           <outputDirectory>${project.build.directory}/sbom</outputDirectory>
