@@ -60,11 +60,12 @@ final class SharedEntryTest extends EdgeFixture {
     }
 
     @Test
-    void confirmationOfAReceiptWaitsAtMost250Ms() {
+    void confirmationOfAReceiptWaitsAtMost250Ms() throws Exception {
         chat(10);
         confirmMessage(1);
         assertWaits(30);
         log.answer(new Outcome.CursorAdvanced(1));
+        awaitReplies();
         chat(10);
         session.push(new InboxPage(List.of(), 2, false));
         ack(2);
