@@ -21,6 +21,10 @@
  * @property {string | null} [revision]
  * @property {boolean} [muted]
  * @property {string | null} [muted_until]
+ * @property {"mentions" | null} [muted_except] With `muted`: what still notifies.
+ * @property {number} [unread_mentions] The unread messages that mention the caller or reply to its messages.
+ * @property {boolean} [channel]
+ * @property {string | null} [paired_with] In a room for two: the other user.
  */
 
 /**
@@ -63,6 +67,8 @@
  * @property {string} [title]
  * @property {number} [retention_ms] The retention in force.
  * @property {string | null} [managed_by] The issuer whose back end manages the group.
+ * @property {boolean} [channel] The messages have no recipients, and the history is always shared.
+ * @property {boolean} [pair] A room for two. It never has more than two different users, and their blocks apply in it.
  */
 
 /**
@@ -71,6 +77,8 @@
  * @property {boolean} more Whether there are older messages, or newer ones with `after`.
  * @property {string | null} [revision]
  * @property {number} [trimmed_up_to] No message up to this number is stored any longer.
+ * @property {number} [next] With `more`, if the request has `thread` or `mentions`: the value of `before` or `after` for the next page.
+ *     Such a page can be short or empty.
  */
 
 /**
@@ -212,6 +220,8 @@
  * @property {string} [text] The body, if it is valid in the charset of content_type, or in UTF-8 if that names none.
  * @property {string} [body_base64] The bytes, unless they are the UTF-8 encoding of `text`.
  * @property {string} [order_key]
+ * @property {number} [thread] For a reply: the number of its thread's root.
+ * @property {string[]} [mentions] The mentioned members, in alphabetical order.
  */
 
 /**
@@ -257,6 +267,10 @@
  * @property {Reaction[]} [reactions] In the history and in changes, if there are any.
  * @property {StateCounts} [states] With states=true: the number of recipients in each state that has any.
  * @property {string} [order_key]
+ * @property {number} [thread] For a reply: the number of its thread's root.
+ * @property {string[]} [mentions] The mentioned members, in alphabetical order.
+ * @property {number} [replies] For the root of a thread, in the history and in changes: the number of replies that the caller can read.
+ * @property {number} [last_reply] With `replies`: the number of the last one.
  */
 
 /**

@@ -22,6 +22,8 @@ class Group(TypedDict):
     title: NotRequired[str]
     retention_ms: NotRequired[int]
     managed_by: NotRequired[str | None]
+    channel: NotRequired[bool]
+    pair: NotRequired[bool]
 
 
 class JobAttempt(TypedDict):
@@ -97,6 +99,8 @@ class Schedule(TypedDict):
     text: NotRequired[str]
     body_base64: NotRequired[str]
     order_key: NotRequired[str]
+    thread: NotRequired[int]
+    mentions: NotRequired[list[str]]
 
 
 class SchedulePage(TypedDict):
@@ -177,6 +181,10 @@ class ListedMessage(TypedDict):
     reactions: NotRequired[list[ListedReaction]]
     states: NotRequired[dict[str, int]]
     order_key: NotRequired[str]
+    thread: NotRequired[int]
+    mentions: NotRequired[list[str]]
+    replies: NotRequired[int]
+    last_reply: NotRequired[int]
 
 
 class Conversation(TypedDict):
@@ -192,6 +200,10 @@ class Conversation(TypedDict):
     revision: NotRequired[str | None]
     muted: NotRequired[bool]
     muted_until: NotRequired[str | None]
+    muted_except: NotRequired[Literal["mentions"] | None]
+    unread_mentions: NotRequired[int]
+    channel: NotRequired[bool]
+    paired_with: NotRequired[str | None]
 
 
 class ConversationPage(TypedDict):
@@ -361,6 +373,8 @@ class PutGroupResult(TypedDict):
     created: bool
     added: int
     skipped: list[SkippedMember]
+    channel: NotRequired[bool]
+    pair: NotRequired[bool]
 
 
 class Queue(TypedDict):

@@ -256,7 +256,16 @@ public enum ErrorCode {
     /** An import names a group that has had a member, or that does not share its history. */
     NOT_IMPORTABLE,
     /** A later attempt with the same idempotency key has taken over the streamed message, so this one has stopped. */
-    STREAM_SUPERSEDED;
+    STREAM_SUPERSEDED,
+    /**
+     * The messages of a channel have no recipients. You cannot wait for their delivery or for a reply, and you cannot
+     * cancel them. Send without waiting, or retract the message.
+     */
+    NO_RECIPIENTS,
+    /**
+     * The message has more than 50 mentions, or one of them is not a name.
+     */
+    BAD_MENTIONS;
 
     /** Returns true for the TLS failures {@link #UNTRUSTED_ROUTER} and {@link #TLS_MISMATCH}. */
     public boolean isDistrust() {

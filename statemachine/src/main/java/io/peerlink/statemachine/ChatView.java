@@ -60,14 +60,22 @@ public interface ChatView {
             long readUpTo,
             long unread,
             boolean unreadIsMinimum,
+            long unreadMentions,
             Details details) {}
 
     /**
      * @param displayName the other peer's, or the group's title
+     * @param pairedWith in a room for two, the other user; otherwise empty
      * @param revision empty before log format 15
      * @param mutedUntilMs may have passed; {@link Long#MAX_VALUE} for a mute without an end
      */
-    record Details(String displayName, Optional<TimelineView.Revision> revision, long mutedUntilMs) {}
+    record Details(
+            String displayName,
+            Optional<TimelineView.Revision> revision,
+            long mutedUntilMs,
+            boolean mutedExceptMentions,
+            boolean channel,
+            String pairedWith) {}
 
     /**
      * @param inboxSequence the reply's position in the requester's inbox

@@ -51,6 +51,12 @@ public sealed interface Effect {
      */
     record GroupChanged(String group, String peer, boolean adminsOnly) implements Effect {}
 
+    /** A channel got messages up to this sequence. It follows the entry's {@link GroupChanged} effects. */
+    record ChannelAppended(String channel, long lastSequence) implements Effect {}
+
+    /** A message in a channel mentions the peer. */
+    record Mentioned(String peer, String channel) implements Effect {}
+
     /** A managed group of this issuer moved to the end of its feed. */
     record FeedChanged(String issuer) implements Effect {}
 

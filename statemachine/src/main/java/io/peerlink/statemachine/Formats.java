@@ -38,7 +38,7 @@ public final class Formats {
     /** The format of version 0.6. It adds the feed, imports and the versions of edits, keeps restrictions in force, remembers ended leases and tokens, and deletes the history of a group. */
     public static final int VERSION_0_6 = 17;
 
-    /** The format of version 0.7. */
+    /** The format of version 0.7. It adds channels, threads, mentions, rooms for two and the marks of imports. */
     public static final int VERSION_0_7 = 18;
 
     /** The highest log format that this version reads and writes. */

@@ -1,5 +1,6 @@
 package io.peerlink.statemachine;
 
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -27,11 +28,15 @@ public interface GroupView {
     /** Returns true if this is an announcement group in which the viewer is neither an admin nor an owner. */
     boolean hidesMembers(String group, String viewer);
 
-    /** Returns those of the group's current members that pass the filter, which should be cheap. */
-    Audience audience(String group, boolean adminsOnly, Predicate<String> filter);
+    /**
+     * Returns those of the group's current members that pass the filter, which should be cheap.
+     *
+     * @param candidates includes every peer that passes the filter. They are looked up one by one if a channel has more members.
+     */
+    Audience audience(String group, boolean adminsOnly, Collection<String> candidates, Predicate<String> filter);
 
-    /** @param members the size of the whole group */
-    record Audience(List<String> peers, int members) {}
+    /** @param examined the number of members or candidates that were read */
+    record Audience(List<String> peers, int examined, boolean channel) {}
 
     /** Returns the groups and queues with messages that the peer has left at least once, by name. */
     List<String> formerGroupsOf(String peer, String afterGroup, int groupsMax);
@@ -61,7 +66,9 @@ public interface GroupView {
             long visibleAfter,
             String title,
             long retentionMs,
-            String managedBy) {}
+            String managedBy,
+            boolean channel,
+            boolean pair) {}
 
     /** @param nextAfter the name after which the next page starts; empty on the last page */
     record GroupPage(List<Group> groups, String nextAfter) {}

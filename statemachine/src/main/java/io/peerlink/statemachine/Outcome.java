@@ -226,9 +226,22 @@ public sealed interface Outcome {
          * @param sentAtMs cluster time
          * @param recipients the number of recipients of each message
          * @param repeated the request repeated an idempotency key, and stored nothing
+         * @param labels as the sender sees them
          */
-        record Sent(String conversation, long firstMessageSequence, long sentAtMs, int recipients, boolean repeated)
+        record Sent(
+                String conversation,
+                long firstMessageSequence,
+                long sentAtMs,
+                int recipients,
+                boolean repeated,
+                Labels labels)
                 implements RequestResult {
+            /** The result of messages without labels, or a stored result, which has none. */
+            public Sent(
+                    String conversation, long firstMessageSequence, long sentAtMs, int recipients, boolean repeated) {
+                this(conversation, firstMessageSequence, sentAtMs, recipients, repeated, Labels.NONE);
+            }
+
             public Sent(String conversation, long firstMessageSequence, long sentAtMs, int recipients) {
                 this(conversation, firstMessageSequence, sentAtMs, recipients, false);
             }

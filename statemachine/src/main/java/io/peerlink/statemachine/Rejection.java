@@ -207,7 +207,23 @@ public enum Rejection {
     /** A send opens a stream in a queue, whose jobs take no edit. */
     STREAM_TO_QUEUE(123),
     /** A send opens a stream, but the router permits no edits. */
-    STREAM_WITHOUT_EDITS(124);
+    STREAM_WITHOUT_EDITS(124),
+    /** The request awaits or cancels a delivery, but the conversation is a channel. */
+    NO_RECIPIENTS(125),
+    /** The channel has reached its member limit. */
+    CHANNEL_FULL(126),
+    /** A change would stop a channel from sharing its history. */
+    CHANNEL_SHARES_HISTORY(127),
+    /** Rejected by the edge: the mentions are too many, or one is not a name. */
+    BAD_MENTIONS(128),
+    /** The sender can read neither the message that a reply names as its thread, nor a reply to it. */
+    UNKNOWN_THREAD(129),
+    /** A job has a thread or mentions. */
+    LABELS_ON_JOB(130),
+    /** A room for two has had two other users. */
+    PAIR_FULL(131),
+    /** The request asks for a channel or a room for two, but the existing group is not one. */
+    OTHER_KIND_OF_GROUP(132);
 
     private final int number;
 

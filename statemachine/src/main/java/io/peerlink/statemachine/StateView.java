@@ -192,6 +192,8 @@ public interface StateView {
 
     GroupView groups();
 
+    ChannelView channels();
+
     FeedView feed();
 
     /** @param isolated the issuers with a boundary around their users */
@@ -333,7 +335,8 @@ public interface StateView {
             long editedAtMs,
             boolean withheld,
             boolean imported,
-            long version) {
+            long version,
+            Labels labels) {
 
         /** Messages that are neither retracted nor edited. */
         public MessagesView(
@@ -358,7 +361,8 @@ public interface StateView {
                     0,
                     false,
                     false,
-                    0);
+                    0,
+                    Labels.NONE);
         }
 
         /** Messages without metadata. */
@@ -388,7 +392,31 @@ public interface StateView {
                     editedAtMs,
                     true,
                     imported,
-                    0);
+                    0,
+                    labels);
+        }
+
+        public MessagesView withLabels(Labels other) {
+            return new MessagesView(
+                    conversation,
+                    firstSequence,
+                    sender,
+                    sentAtMs,
+                    expiresAtMs,
+                    contentType,
+                    bodies,
+                    metadata,
+                    retracted,
+                    editedAtMs,
+                    withheld,
+                    imported,
+                    version,
+                    other);
+        }
+
+        /** Returns the messages with the mentions that this peer sees. */
+        public MessagesView withMentionsFor(String viewer) {
+            return !labels.dropped().isEmpty() && viewer.equals(sender) ? withLabels(labels.forSender()) : this;
         }
 
         /** Returns the total size of the bodies. */

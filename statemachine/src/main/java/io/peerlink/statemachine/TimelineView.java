@@ -37,7 +37,31 @@ public interface TimelineView {
      * @param after if present, the page starts after this sequence instead of ending at the newest message
      * @param before 0 for no bound
      */
-    record Selection(OptionalLong after, long before, int messagesMax, boolean states) {}
+    record Selection(OptionalLong after, long before, int messagesMax, boolean states, Filter filter) {
+        public Selection(OptionalLong after, long before, int messagesMax, boolean states) {
+            this(after, before, messagesMax, states, Filter.ALL);
+        }
+    }
+
+    /** The messages that a page includes. */
+    record Filter(Kind kind, long root) {
+        public static final Filter ALL = new Filter(Kind.ALL, 0);
+        public static final Filter WITHOUT_REPLIES = new Filter(Kind.WITHOUT_REPLIES, 0);
+        /** The messages that mention the viewer, and the replies to its messages. */
+        public static final Filter MENTIONS = new Filter(Kind.MENTIONS, 0);
+
+        public enum Kind {
+            ALL,
+            WITHOUT_REPLIES,
+            THREAD,
+            MENTIONS
+        }
+
+        /** Selects the replies to this root. */
+        public static Filter thread(long root) {
+            return new Filter(Kind.THREAD, root);
+        }
+    }
 
     /**
      * A position in a conversation's changes. It is valid in one history of the cluster, and while the viewer can read the same range.
@@ -46,14 +70,23 @@ public interface TimelineView {
      */
     record Revision(long epoch, long visibleFrom, long number) {}
 
-    /** @param revision empty before log format 15 */
-    record Page(List<Message> messages, boolean more, Optional<Revision> revision, long trimmedUpTo) {}
+    /**
+     * @param revision empty before log format 15
+     * @param next with a filter and {@code more}, the last sequence that the page covers; otherwise 0. Such a page can be short or empty.
+     */
+    record Page(List<Message> messages, boolean more, Optional<Revision> revision, long trimmedUpTo, long next) {}
 
     /** @param states the number of recipients in each state that has any */
     record Message(
             StateView.MessagesView content,
             List<Reaction> reactions,
+            Replies replies,
             Optional<Map<StateView.RecipientState, Integer>> states) {}
+
+    /** The replies in a message's thread that the viewer can read. */
+    record Replies(long count, long lastSequence) {
+        public static final Replies NONE = new Replies(0, 0);
+    }
 
     record Reaction(String key, int count, boolean mine) {}
 

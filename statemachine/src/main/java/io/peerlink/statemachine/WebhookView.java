@@ -27,7 +27,7 @@ public interface WebhookView {
     /** Returns the issuer whose back end the peer is; empty for none. */
     String backEndOf(String peer);
 
-    /** Scans up to {@code scannedMax} peers by name, and returns the issuer's users whose inbox its webhook may have to report. */
+    /** Scans up to {@code scannedMax} peers by name, and returns the issuer's users whose inbox or mentions its webhook may have to report. */
     UserPage usersWithBacklog(String issuer, String afterPeer, int scannedMax);
 
     /** Returns what a webhook that notifies must do next for the peer. */
@@ -79,9 +79,19 @@ public interface WebhookView {
     /** @param nextAfter the name after which the next page starts; empty on the last page */
     record UserPage(List<String> users, String nextAfter) {}
 
-    /** Unconfirmed messages of one conversation. The sender is that of the last one, and the time that of the first. */
+    /**
+     * Unconfirmed messages of one conversation. The sender is that of the last one, and the time that of the first.
+     *
+     * @param mentioned whether one of them mentions the peer
+     */
     record Unconfirmed(
-            String conversation, long firstSequence, long lastSequence, long count, String sender, long sentAtMs) {}
+            String conversation,
+            long firstSequence,
+            long lastSequence,
+            long count,
+            String sender,
+            long sentAtMs,
+            boolean mentioned) {}
 
     sealed interface NotifyStep {
         /** Every unconfirmed message has been reported. */

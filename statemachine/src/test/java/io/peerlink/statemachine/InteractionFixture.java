@@ -25,7 +25,8 @@ import java.util.stream.Stream;
 /**
  * The state for {@link InteractionTest}. The sender alice uses a token, bob receives and works, and carol owns the groups. The group "team" and
  * the queue "jobs" hold messages. The group "plan" holds none, so its name can be freed. alice, bob and the suspended dave are
- * users of the issuer "shop", whose back end api manages the groups "order" and "past".
+ * users of the issuer "shop", whose back end api manages the groups "order" and "past". The channel "hall" is carol's, and the back end manages the
+ * room for two "deal".
  */
 final class InteractionFixture {
     private static final long TOKEN_MS = 10_000;
@@ -34,7 +35,7 @@ final class InteractionFixture {
     private static final long FOREVER_MS = 1_000_000;
     private static final String DIRECT = "alice~bob";
     private static final String GONE = "gone";
-    private static final List<String> GROUPS = List.of("team", "plan", "jobs");
+    private static final List<String> GROUPS = List.of("team", "plan", "jobs", "hall");
 
     enum Event {
         NONE,
@@ -103,6 +104,15 @@ final class InteractionFixture {
         IMPORTED_MESSAGE,
         /** The groups that the feed lists after a cursor from before the event. */
         FEED_CURSOR,
+        /** alice's reply to carol's message in the channel. It mentions bob. */
+        CHANNEL_MESSAGE,
+        /** bob's. The edge ends the sessions of a revoked credential. */
+        WATCH,
+        MENTION,
+        /** Its place in the thread. */
+        REPLY,
+        /** alice's next send. */
+        PAIR_SEND,
         /** The state once the schedule is due, as for the next two. */
         SCHEDULE,
         GROUP_SCHEDULE,
@@ -117,6 +127,7 @@ final class InteractionFixture {
     private final Scenario scenario;
     private final FeedView.Position cursor;
     private String storedText = "";
+    private int effectsBeforeEvent;
     private final List<Effect> effects = new ArrayList<>();
 
     InteractionFixture(Scenario scenario) {
@@ -127,9 +138,11 @@ final class InteractionFixture {
                         "carol",
                         Commands.createGroup("team"),
                         Commands.createGroup("plan"),
+                        RoomCommands.createChannel("hall"),
                         QueueCommands.create("jobs", 3, FOREVER_MS, 0)),
                 inGroups("alice", Commands::joinGroup),
-                scenario.next("bob", Commands.joinGroup("team"), Commands.joinGroup("jobs")),
+                scenario.next(
+                        "bob", Commands.joinGroup("team"), Commands.joinGroup("jobs"), Commands.joinGroup("hall")),
                 scenario.next("carol", Commands.setRole("plan", "alice", Role.ROLE_ADMIN, false)),
                 TokenCommands.createToken(TokenCommands.byKey("alice"), "token", 7, TOKEN_MS),
                 OutboxCommands.setWebhook(token),
@@ -169,10 +182,15 @@ final class InteractionFixture {
                 BackEndCommands.importMessages(
                         "api", "shop", "past", 0, BackEndCommands.imported("alice", 1, "historic")),
                 BackEndCommands.putGroup("api", "shop", "past", "alice", "bob"));
+        apply(
+                RoomCommands.putPair("api", "shop", "deal", "alice", "bob"),
+                scenario.next("carol", RoomCommands.post("hall")),
+                TokenCommands.submit(token, RoomCommands.labeled(send("hall", "broadcast", TTL_MS), 1, "bob")));
         cursor = scenario.view().feed().now("shop");
     }
 
     Map<Subject, String> resultsAfter(Event event) {
+        effectsBeforeEvent = effects.size();
         commandsOf(event).forEach(this::apply);
         tick();
         // The first tick can schedule the cleanup of reactions.
@@ -227,7 +245,8 @@ final class InteractionFixture {
                         withdrawals(true),
                         Stream.of(
                                 OutboxCommands.retract("carol", "team", 1),
-                                OutboxCommands.retract("alice", "past", 1)));
+                                OutboxCommands.retract("alice", "past", 1),
+                                OutboxCommands.retract("alice", "hall", 2)));
             case TRIMMED -> {
                 scenario.sweep(0);
                 assertThat(scenario.history("bob", "team")).containsExactly("pending");
@@ -285,9 +304,28 @@ final class InteractionFixture {
             case FEED_CURSOR ->
                 view.feed().read("shop", cursor, 10).orElseThrow().entries().stream()
                         .map(FeedView.Entry::group)
+                        .filter(group -> !group.equals("deal"))
                         .sorted()
                         .reduce((first, second) -> first + "," + second)
                         .orElse("none");
+            case CHANNEL_MESSAGE ->
+                storedText.contains("broadcast")
+                                && scenario.history("carol", "hall").isEmpty()
+                        ? "hidden"
+                        : stored("broadcast");
+            case WATCH -> watch();
+            case MENTION -> mention();
+            case REPLY ->
+                RoomCommands.page(scenario, "carol", "hall", TimelineView.Filter.thread(1)).messages().stream()
+                        .map(reply -> reply.content().retracted() ? "retracted" : "stored")
+                        .findFirst()
+                        .orElse(GONE);
+            case PAIR_SEND ->
+                scenario.one(TokenCommands.submit(TokenCommands.byKey("alice"), RoomCommands.post("deal")))
+                                        instanceof Outcome.Executed executed
+                                && executed.result() instanceof Outcome.RequestResult.Sent
+                        ? "SENT"
+                        : "refused";
             case SUSPENSION -> view.jwtOwner("dave").orElseThrow().suspended() ? "holds" : GONE;
             case BACK_END_SCHEDULE ->
                 view.schedules()
@@ -320,6 +358,26 @@ final class InteractionFixture {
                 .orElse(GONE);
     }
 
+    private String watch() {
+        if (scenario.view().channels().hasMember("hall", "bob")) {
+            return "holds";
+        }
+        assertThat(effects.subList(effectsBeforeEvent, effects.size()))
+                .contains(new Effect.GroupChanged("hall", "bob", false));
+        return "ends";
+    }
+
+    private String mention() {
+        if (RoomCommands.listed(scenario, "bob", "hall")
+                .filter(hall -> hall.unreadMentions() == 1)
+                .isPresent()) {
+            return "unread";
+        }
+        boolean shown = RoomCommands.page(scenario, "carol", "hall", TimelineView.Filter.ALL).messages().stream()
+                .anyMatch(message -> message.content().labels().mentions().contains("bob"));
+        return shown ? "stored" : GONE;
+    }
+
     private String managedGroup() {
         List<StateView.MemberView> members =
                 scenario.view().members("order", "", 10).orElse(List.of());
@@ -336,6 +394,7 @@ final class InteractionFixture {
                     .isEqualTo(scenario.view().isMember("order", user));
         }
         return scenario.view().groups().managedGroups("", "shop", "", "", 10).stream()
+                .filter(group -> !group.pair())
                 .map(group -> group.members() + "/"
                         + members.stream()
                                 .filter(member -> member.role() == StateView.GroupRole.OWNER)
@@ -458,7 +517,8 @@ final class InteractionFixture {
 
     private Stream<Command> inAllGroups(String peer, String inManagedGroup, Function<String, Request> request) {
         return Stream.of(
-                inGroups(peer, request), scenario.next(inManagedGroup, request.apply("order"), request.apply("past")));
+                inGroups(peer, request),
+                scenario.next(inManagedGroup, request.apply("order"), request.apply("past"), request.apply("deal")));
     }
 
     private void tick() {

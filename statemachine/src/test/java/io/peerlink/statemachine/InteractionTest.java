@@ -140,6 +140,37 @@ final class InteractionTest {
             BACK_END_ERASED      =              =                gone              gone               gone     =           hidden            order
             """;
 
+    private static final String ROOMS = """
+            event                CHANNEL_MESSAGE  WATCH      MENTION    REPLY      PAIR_SEND
+            NONE                 stored           holds      unread     stored     SENT
+            TOKEN_ROTATED        =                =          =          =          =
+            TOKEN_EXPIRED        =                =          =          =          =
+            TOKEN_COMPROMISED    =                =          =          =          =
+            TOKEN_REVOKED        =                =          =          =          =
+            NAME_LOCKED          =                =          =          =          refused
+            NAME_ASSIGNED        =                =          =          =          refused
+            NAME_FREED           =                =          =          =          =
+            SENDER_LEAVES        =                =          =          =          refused
+            SENDER_BANNED        =                =          =          =          refused
+            RECIPIENT_LEAVES     =                ends       stored     =          =
+            RECIPIENT_BANNED     =                ends       stored     =          =
+            SENDER_BLOCKED       =                =          =          =          refused
+            GROUP_DELETED        =                ends       stored     =          refused
+            HISTORY_DELETED      hidden           ends       gone       gone       refused
+            CANCELLED            =                =          =          =          =
+            RETRACTED            gone             =          gone       retracted  =
+            EXPIRED              =                =          =          =          =
+            TRIMMED              gone             =          gone       gone       =
+            QUEUE_PURGED         =                =          =          =          =
+            SENDER_ERASED        gone             =          gone       retracted  refused
+            RECIPIENT_ERASED     =                ends       gone       =          =
+            SENDER_SUSPENDED     =                =          =          =          refused
+            SENDER_RESTORED      =                =          =          =          =
+            RECIPIENT_SUSPENDED  =                =          =          =          =
+            GRANT_ENDED          =                =          =          =          =
+            BACK_END_ERASED      =                =          =          =          =
+            """;
+
     @ParameterizedTest
     @EnumSource
     void everyCellHasItsResult(InteractionFixture.Event event, Scenario scenario) {
@@ -152,7 +183,7 @@ final class InteractionTest {
 
     private static Map<InteractionFixture.Subject, String> row(InteractionFixture.Event event) {
         Map<InteractionFixture.Subject, String> cells = new EnumMap<>(InteractionFixture.Subject.class);
-        for (String table : List.of(MESSAGES, AUTHORITY, CHAT, APPLICATION)) {
+        for (String table : List.of(MESSAGES, AUTHORITY, CHAT, APPLICATION, ROOMS)) {
             List<String[]> lines =
                     table.lines().map(line -> line.split(" +", -1)).toList();
             lines.stream().filter(line -> line[0].equals(event.name())).forEach(line -> {

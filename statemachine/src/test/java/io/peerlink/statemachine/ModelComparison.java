@@ -203,7 +203,14 @@ final class ModelComparison {
             }
         }
         return new ChatView.Conversation(
-                id, activeAtMs, Optional.empty(), read, unread, false, new ChatView.Details("", Optional.empty(), 0));
+                id,
+                activeAtMs,
+                Optional.empty(),
+                read,
+                unread,
+                false,
+                0,
+                new ChatView.Details("", Optional.empty(), 0, false, false, ""));
     }
 
     private void compareBlocksAndInvitations(String name, Model.Peer peer) {

@@ -122,7 +122,7 @@ final class TimelineTest {
         send("alice", TEAM, "after bob");
         Revision ofCarol = revision("carol", TEAM);
         scenario.apply(edit("alice", TEAM, 1, "secret"));
-        assertThat(changes("carol", TEAM, ofCarol)).contains(new Page(List.of(), false, Optional.of(ofCarol), 0));
+        assertThat(changes("carol", TEAM, ofCarol)).contains(new Page(List.of(), false, Optional.of(ofCarol), 0, 0));
 
         Revision ofBob = revision("bob", TEAM);
         scenario.apply(edit("alice", TEAM, 2, "secret"));

@@ -239,6 +239,7 @@ final class ConfigReader {
                 (int) number("limits.groups-per-peer", 0, 1_000_000),
                 (int) number("limits.managed-groups-per-peer", 0, 100_000_000),
                 (int) number("limits.members-per-group", 0, 1_000_000),
+                (int) number("limits.members-per-channel", 0, 1_000_000),
                 (int) number("limits.invitations-per-peer", 0, 1_000_000),
                 (int) number("limits.blocked-per-peer", 0, 1_000_000),
                 (int) number("limits.tokens-per-peer", 1, 1_000),

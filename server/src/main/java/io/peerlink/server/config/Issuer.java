@@ -57,10 +57,16 @@ public record Issuer(
      *
      * @param sendsPerMinute 0 for no limit
      * @param fixedProfiles whether only the back end changes profiles
+     * @param joinsPublicGroups whether a user needs no invitation to the issuer's public managed groups
      */
     public record UserRules(
-            int sendsPerMinute, boolean isolated, boolean fixedProfiles, boolean emojiReactions, ChangeRules changes) {
-        public static final UserRules NONE = new UserRules(0, false, false, false, ChangeRules.NONE);
+            int sendsPerMinute,
+            boolean isolated,
+            boolean fixedProfiles,
+            boolean emojiReactions,
+            boolean joinsPublicGroups,
+            ChangeRules changes) {
+        public static final UserRules NONE = new UserRules(0, false, false, false, false, ChangeRules.NONE);
     }
 
     /**

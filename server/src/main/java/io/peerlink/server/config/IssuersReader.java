@@ -44,6 +44,7 @@ final class IssuersReader {
             "reactions",
             "edit-window",
             "retract-window",
+            "join-public-groups",
             "isolated");
     private static final int SENDS_PER_MINUTE_MAX = 1_000_000;
     /** The leader writes the list into every log entry. */
@@ -104,6 +105,7 @@ final class IssuersReader {
                 entry.hasPath("isolated") && StrictValues.flag(entry, "isolated"),
                 isRestricted("profiles", "user", "back-end"),
                 !listsReactions && isRestricted("reactions", "any", "emoji"),
+                entry.hasPath("join-public-groups") && StrictValues.flag(entry, "join-public-groups"),
                 new Issuer.ChangeRules(
                         window("edit-window"), window("retract-window"), listsReactions ? reactions() : List.of()));
         return keys(algorithms)

@@ -294,6 +294,7 @@ public record ServerConfig(
             int groupsPerPeer,
             int managedGroupsPerPeer,
             int membersPerGroup,
+            int membersPerChannel,
             int invitationsPerPeer,
             int blockedPerPeer,
             int tokensPerPeer,

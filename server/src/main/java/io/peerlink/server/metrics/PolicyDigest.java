@@ -15,6 +15,7 @@ import java.util.zip.CRC32C;
  */
 final class PolicyDigest {
     private static final int MANAGED_GROUPS_DEFAULT = 100_000;
+    private static final int CHANNEL_MEMBERS_DEFAULT = 100_000;
 
     private PolicyDigest() {}
 
@@ -77,6 +78,9 @@ final class PolicyDigest {
         if (config.limits().managedGroupsPerPeer() != MANAGED_GROUPS_DEFAULT) {
             values.add(config.limits().managedGroupsPerPeer());
         }
+        if (config.limits().membersPerChannel() != CHANNEL_MEMBERS_DEFAULT) {
+            values.add(List.of("members-per-channel", config.limits().membersPerChannel()));
+        }
         config.access().issuers().stream()
                 .filter(issuer -> !issuer.rules().equals(Issuer.UserRules.NONE)
                         || issuer.deriveNames() == Issuer.DeriveNames.ALWAYS)
@@ -90,6 +94,9 @@ final class PolicyDigest {
                             rules.isolated(),
                             rules.fixedProfiles(),
                             rules.emojiReactions()));
+                    if (rules.joinsPublicGroups()) {
+                        values.add("join-public-groups");
+                    }
                     Issuer.ChangeRules changes = rules.changes();
                     if (!changes.equals(Issuer.ChangeRules.NONE)) {
                         values.addAll(List.of(

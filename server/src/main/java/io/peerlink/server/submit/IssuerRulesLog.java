@@ -33,6 +33,7 @@ public final class IssuerRulesLog implements CommandLog {
                 .setIsolated(rules.isolated())
                 .setFixedProfiles(rules.fixedProfiles())
                 .setEmojiReactions(rules.emojiReactions())
+                .setJoinsPublicGroups(rules.joinsPublicGroups())
                 .addAllReactions(rules.changes().reactions());
         rules.changes().editWindow().map(Duration::toMillis).ifPresent(logged::setEditWindowMs);
         rules.changes().retractWindow().map(Duration::toMillis).ifPresent(logged::setRetractWindowMs);

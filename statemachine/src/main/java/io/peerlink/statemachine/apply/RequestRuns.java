@@ -42,6 +42,7 @@ final class RequestRuns {
             return b.firstMessageSequence() == a.firstMessageSequence() + count
                     && b.recipients() == a.recipients()
                     && b.sentAtMs() == a.sentAtMs()
+                    && b.labels().equals(a.labels())
                     && b.conversation().equals(a.conversation());
         }
         return before instanceof RequestResult.Refused && before.equals(result);

@@ -7,7 +7,9 @@ import static io.peerlink.statemachine.Formats.TOKENS_AND_HEADERS;
 import static io.peerlink.statemachine.Formats.VERSION_0_4;
 import static io.peerlink.statemachine.Formats.VERSION_0_5;
 import static io.peerlink.statemachine.Formats.VERSION_0_6;
+import static io.peerlink.statemachine.Formats.VERSION_0_7;
 import static io.peerlink.statemachine.state.DueTask.Type.CHANGE_CLEANUP;
+import static io.peerlink.statemachine.state.DueTask.Type.CHANNEL_DELETION;
 import static io.peerlink.statemachine.state.DueTask.Type.CONFIRMED_INBOX;
 import static io.peerlink.statemachine.state.DueTask.Type.ENDED_LEASE;
 import static io.peerlink.statemachine.state.DueTask.Type.ENDED_SCHEDULE;
@@ -63,6 +65,9 @@ import java.util.function.Predicate;
 final class TickApplier {
     /** About 30 messages. A release costs far more time per row than a deletion, so a larger tick gets no more. */
     private static final long RELEASE_ROWS_MAX = 200;
+
+    private static final int DISSOLVED_PER_STEP = 25;
+    private static final int ROWS_PER_MEMBERSHIP = 8;
 
     private final EntryState state;
     private final EntryState.Entry entry;
@@ -225,6 +230,13 @@ final class TickApplier {
                             nowMs,
                             most,
                             due -> new HistoryDeletion(state, budget).resume(due)),
+                    new Step(
+                            CHANNEL_DELETION,
+                            entry.reached(VERSION_0_7),
+                            nowMs,
+                            most,
+                            due -> budget.charge(
+                                    (long) ROWS_PER_MEMBERSHIP * state.groups().dissolve(due, DISSOLVED_PER_STEP))),
                     new Step(CHANGE_CLEANUP, from04, nowMs, most, due -> new ChangeCleanup(state, budget).resume(due)),
                     new Step(INDEXING, from04, nowMs, any, due -> new IndexMigration(state).resume(due, budget)),
                     new Step(REVOCATION, from04, nowMs, most, due -> new ScheduleRevocation(state).resume(due, budget)),

@@ -75,7 +75,9 @@ public record DueTask(Type type, long timeMs, String name, long number, long upT
         /** The ended lease {@code number} of worker {@code peer} in queue {@code name} is forgotten. */
         ENDED_LEASE(23),
         /** The messages {@code number} to {@code upTo} of group {@code name}, whose history is deleted, are cancelled. */
-        HISTORY_DELETION(24);
+        HISTORY_DELETION(24),
+        /** The deleted channel {@code name}, whose last sequence is {@code number}, loses its members after {@code peer}. */
+        CHANNEL_DELETION(25);
 
         private final byte number;
 

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Determines the recipients of a message. In a direct conversation, the recipient is the other peer. In a group, the recipients are the
- * members at the message's sequence, except the sender. Each current or past membership is an interval of sequences.
+ * members at the message's sequence, except the sender. Each current or past membership is an interval of sequences. A channel's messages have no recipients.
  */
 public final class Entitlements {
     private Entitlements() {}
@@ -88,7 +88,10 @@ public final class Entitlements {
     /** Returns true if the peer was a recipient of this sender's message at this sequence. */
     public static boolean isRecipient(Rows rows, String conversation, long sequence, String sender, String peer) {
         Interval membership = latest(rows, conversation, peer, sequence);
-        return membership != null && membership.contains(sequence) && receivesFrom(conversation, sender, peer);
+        return membership != null
+                && membership.contains(sequence)
+                && receivesFrom(conversation, sender, peer)
+                && !Groups.isChannel(rows, conversation);
     }
 
     /** Returns true if the peer receives this sender's messages. A peer receives its own only in a conversation with itself. */
@@ -113,7 +116,7 @@ public final class Entitlements {
             Conversations.otherSide(conversation, sender)
                     .filter(peer -> peer.compareTo(afterPeer) > 0)
                     .ifPresent(peers::add);
-        } else {
+        } else if (!Groups.isChannel(rows, conversation)) {
             byte[] prefix = KeyCodec.prefix(conversation);
             byte[] end = KeyCodec.endOf(prefix);
             rows.scan(Tables.MEMBERS, KeyCodec.names(conversation, afterPeer), end, row -> {

@@ -18,7 +18,11 @@ public final class GroupVisibility {
 
     /** Returns true if the peer is the back end of the issuer that manages the group. */
     public static boolean manages(Rows rows, String group, String peer) {
-        String issuer = Groups.findOrEmpty(rows, group).getManagedBy();
+        return manages(rows, Groups.findOrEmpty(rows, group), peer);
+    }
+
+    private static boolean manages(Rows rows, GroupRecord group, String peer) {
+        String issuer = group.getManagedBy();
         return !issuer.isEmpty() && Peers.isBackEndOf(Peers.findOrEmpty(rows, peer), issuer);
     }
 
@@ -27,7 +31,11 @@ public final class GroupVisibility {
         if (Conversations.isDirect(group)) {
             return null;
         }
-        return manages(rows, group, peer) ? MANAGER : rows.get(Tables.MEMBERS, KeyCodec.names(group, peer));
+        GroupRecord record = Groups.findOrEmpty(rows, group);
+        if (manages(rows, record, peer)) {
+            return MANAGER;
+        }
+        return record.getDissolving() ? null : rows.get(Tables.MEMBERS, KeyCodec.names(group, peer));
     }
 
     /** Returns true if the peer may query the conversation, as a current or former participant or as its manager. */
@@ -60,6 +68,13 @@ public final class GroupVisibility {
     public static boolean canRead(Rows rows, String conversation, String viewer, long first, long last) {
         Interval visible = latestVisible(rows, conversation, viewer, last);
         return visible != null && !visible.clip(first, last).isEmpty();
+    }
+
+    /** Returns true if the peer received this sender's message, or can read it in a channel. */
+    public static boolean showsStatus(Rows rows, String conversation, long sequence, String sender, String peer) {
+        return Groups.isChannel(rows, conversation)
+                ? canRead(rows, conversation, peer, sequence, sequence)
+                : Entitlements.isRecipient(rows, conversation, sequence, sender, peer);
     }
 
     /** Returns true if a peer could receive or read one of the messages during this current or past membership. */

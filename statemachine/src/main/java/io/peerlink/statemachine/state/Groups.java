@@ -34,11 +34,15 @@ public final class Groups {
     /** The limit on former readers recorded per group. Only admins can assign the reader role, but any peer can create a group. */
     private static final int FORMER_READERS_MAX = 10_000;
 
+    /** The memberships that the deletion of a channel ends at once. Ticks end the others. */
+    private static final int DISSOLVED_AT_ONCE = 100;
+
     private final Transaction transaction;
     private final EntryState.Entry entry;
     private final MemberCache cache;
     private final Inboxes inboxes;
     private final Feed feed;
+    private final TaskQueue taskQueue;
     private final long clockMs;
     private final ManagedGroups managed;
     private final List<Effect> effects = new ArrayList<>();
@@ -50,12 +54,14 @@ public final class Groups {
             MemberCache cache,
             Inboxes inboxes,
             Feed feed,
+            TaskQueue taskQueue,
             long clockMs) {
         this.transaction = transaction;
         this.entry = entry;
         this.cache = cache;
         this.inboxes = inboxes;
         this.feed = feed;
+        this.taskQueue = taskQueue;
         this.clockMs = clockMs;
         this.managed = new ManagedGroups(transaction, entry.position().index(), inboxes, clockMs);
     }
@@ -135,6 +141,25 @@ public final class Groups {
         return !findOrEmpty(transaction, group).getManagedBy().isEmpty();
     }
 
+    /** Returns true for a channel, even a deleted one. */
+    public static boolean isChannel(Rows rows, String conversation) {
+        return findOrEmpty(rows, conversation).getChannel();
+    }
+
+    public boolean isChannel(String conversation) {
+        return isChannel(transaction, conversation);
+    }
+
+    /** Returns true if the group has rows in its members' conversation lists, and counts towards their managed groups. */
+    private boolean isListed(String group) {
+        return isManaged(group) && !isChannel(group);
+    }
+
+    /** Makes a new group a channel or a room for two, before a managed one has members. */
+    public void setKind(String group, boolean channel, boolean pair) {
+        store(group, existing(group).setChannel(channel).setPair(pair));
+    }
+
     /** Returns the group, or null if no group has ever had this name. */
     public @Nullable GroupRecord find(String group) {
         return transaction.get(Tables.GROUPS, KeyCodec.name(group));
@@ -147,7 +172,7 @@ public final class Groups {
                 .setRole(role)
                 .setAfterInboxSequence(inboxes.of(peer).head())
                 .build();
-        if (isManaged(group)) {
+        if (isListed(group)) {
             member = managed.joined(group, peer, member);
         } else {
             transaction.put(Tables.MEMBERSHIPS, KeyCodec.names(peer, group), Empty.getDefaultInstance());
@@ -158,6 +183,7 @@ public final class Groups {
         reportMember(group, peer);
         GroupRecord.Builder record = existing(group);
         record.setMemberCount(record.getMemberCount() + 1).setOwnerCount(record.getOwnerCount() + owners(member));
+        Pairs.admit(record, peer);
         changed(group, record.clearImporting());
     }
 
@@ -227,9 +253,12 @@ public final class Groups {
         cache.drop(group);
     }
 
-    /** Returns true if this member is the group's only owner. A managed group always has its issuer. */
+    /** Returns true if this member is the group's only owner. A managed group always has its issuer, and a deleted channel needs none. */
     public boolean isLastOwner(String group, MemberRecord member) {
-        return owners(member) == 1 && existing(group).getOwnerCount() == 1 && !isManaged(group);
+        return owners(member) == 1
+                && existing(group).getOwnerCount() == 1
+                && !isManaged(group)
+                && !existing(group).getDissolving();
     }
 
     private static boolean couldSend(MemberRecord member) {
@@ -243,7 +272,7 @@ public final class Groups {
     /** Ends a current membership. */
     public void leave(String group, String peer, MemberRecord member, long untilSequence) {
         transaction.delete(Tables.MEMBERS, KeyCodec.names(group, peer));
-        if (isManaged(group)) {
+        if (isListed(group)) {
             managed.left(group, peer, member);
         } else {
             transaction.delete(Tables.MEMBERSHIPS, KeyCodec.names(peer, group));
@@ -252,6 +281,9 @@ public final class Groups {
         cache.changed(group, peer, false);
         reportMember(group, peer);
         Mutes.remove(transaction, peer, group);
+        if (isChannel(group)) {
+            ChannelMentions.passed(transaction, peer, group, untilSequence);
+        }
         // Record even a membership that covers no messages, because it shows that the peer was a participant.
         transaction.put(
                 Tables.TENURES,
@@ -280,19 +312,20 @@ public final class Groups {
 
     /** Returns the number of memberships and bans that {@link #delete} would end. */
     public int rowsToDelete(String group) {
-        return members(group).size()
+        return (isChannel(group)
+                        ? Math.min(existing(group).getMemberCount(), DISSOLVED_AT_ONCE)
+                        : members(group).size())
                 + (entry.reached(Formats.VERSION_0_5) ? existing(group).getBanned() : 0);
     }
 
     /** Deletes a group. Its name stays reserved, and its former members still receive their pending messages. */
     public void delete(String group, long untilSequence) {
-        List<String> peers = members(group);
-        cache.drop(group);
-        for (String peer : peers) {
-            MemberRecord member = member(group, peer);
-            if (member != null) {
-                leave(group, peer, member, untilSequence);
-            }
+        if (isChannel(group)) {
+            report(group, "", false);
+            changed(group, existing(group).setDissolving(true));
+            dissolve(new DueTask(DueTask.Type.CHANNEL_DELETION, clockMs, group, untilSequence), DISSOLVED_AT_ONCE);
+        } else {
+            endMemberships(group, untilSequence);
         }
         transaction.put(
                 Tables.NAMES,
@@ -309,6 +342,38 @@ public final class Groups {
             forgetBans(group);
             leaveShortPassIfFinished(group, untilSequence);
         }
+    }
+
+    private void endMemberships(String group, long untilSequence) {
+        List<String> peers = members(group);
+        cache.drop(group);
+        for (String peer : peers) {
+            MemberRecord member = member(group, peer);
+            if (member != null) {
+                leave(group, peer, member, untilSequence);
+            }
+        }
+    }
+
+    /** Ends the next memberships of a deleted channel, and schedules the rest. Returns their number. */
+    public int dissolve(DueTask due, int membersMax) {
+        String channel = due.name();
+        // The name can be freed and used again before a task runs.
+        if (!existing(channel).getDissolving()) {
+            return 0;
+        }
+        byte[] prefix = KeyCodec.prefix(channel);
+        String peer = due.peer();
+        var members = transaction.page(
+                Tables.MEMBERS, KeyCodec.after(KeyCodec.names(channel, peer)), KeyCodec.endOf(prefix), membersMax);
+        for (var member : members) {
+            peer = KeyCodec.nameAt(member.key(), prefix.length);
+            leave(channel, peer, member.value(), due.number());
+        }
+        if (members.size() == membersMax) {
+            taskQueue.put(due.after(peer, 0));
+        }
+        return members.size();
     }
 
     /** Hides the stored messages of a deleted group, and ends their retention. Returns false if that was done before. */
@@ -358,9 +423,12 @@ public final class Groups {
     /**
      * Deletes the bans, past memberships and import marks of a deleted group, and then makes its name unused.
      *
-     * @return false if more than {@code rowsMax} rows remained, so that the name is still taken
+     * @return false if more than {@code rowsMax} rows or a channel's members remained, so that the name is still taken
      */
     public boolean free(String group, int rowsMax) {
+        if (existing(group).getDissolving() && existing(group).getMemberCount() > 0) {
+            return false;
+        }
         int budget = deleteRows(Tables.TENURES, group, deleteRows(Tables.BANS, group, rowsMax));
         budget = deleteRows(Tables.IMPORT_MARKS, group, budget);
         if (budget == 0) {

@@ -2,11 +2,13 @@ package io.peerlink.statemachine.state;
 
 import io.peerlink.state.v1.ConversationRecord;
 import io.peerlink.state.v1.MessageRun;
+import io.peerlink.statemachine.Effect;
 import io.peerlink.statemachine.Formats;
 import io.peerlink.statemachine.store.KeyCodec;
 import io.peerlink.statemachine.store.Row;
 import io.peerlink.statemachine.store.Rows;
 import io.peerlink.statemachine.store.Transaction;
+import java.util.List;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -82,6 +84,14 @@ public final class Messages {
 
     void store(Inboxes inboxes) {
         open.values().forEach(conversation -> conversation.store(transaction, taskQueue, inboxes));
+    }
+
+    void addEffects(List<Effect> effects) {
+        for (OpenConversation conversation : open.values()) {
+            if (conversation.isChannelWithNewMessages()) {
+                effects.add(new Effect.ChannelAppended(conversation.conversation(), conversation.lastSequence()));
+            }
+        }
     }
 
     /** Visits the rows that hold {@code first..last} and have not been trimmed. */

@@ -9,21 +9,25 @@ import io.peerlink.statemachine.store.Transaction;
 public final class Mutes {
     private Mutes() {}
 
-    /** Returns the end of the mute, which may have passed; 0 if there is none. */
-    public static long untilMs(Rows rows, String peer, String conversation) {
+    /** Returns the mute, which may have ended. Without one, it returns a mute that ended at time 0. */
+    public static MuteRecord of(Rows rows, String peer, String conversation) {
         MuteRecord mute = rows.get(Tables.MUTES, KeyCodec.names(peer, conversation));
-        return mute == null ? 0 : mute.getUntilMs();
+        return mute == null ? MuteRecord.getDefaultInstance() : mute;
     }
 
-    public static void put(Transaction transaction, String peer, String conversation, long untilMs) {
+    public static void put(
+            Transaction transaction, String peer, String conversation, long untilMs, boolean exceptMentions) {
         transaction.put(
                 Tables.MUTES,
                 KeyCodec.names(peer, conversation),
-                MuteRecord.newBuilder().setUntilMs(untilMs).build());
+                MuteRecord.newBuilder()
+                        .setUntilMs(untilMs)
+                        .setExceptMentions(exceptMentions)
+                        .build());
     }
 
     public static void remove(Transaction transaction, String peer, String conversation) {
-        if (untilMs(transaction, peer, conversation) != 0) {
+        if (of(transaction, peer, conversation).getUntilMs() != 0) {
             transaction.delete(Tables.MUTES, KeyCodec.names(peer, conversation));
         }
     }

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import io.peerlink.log.v1.BackEndCommand;
 import io.peerlink.log.v1.SendMessage;
 import io.peerlink.state.v1.ConversationRecord;
+import io.peerlink.state.v1.LabelRecord;
 import io.peerlink.state.v1.MessageRun;
 import io.peerlink.state.v1.StoredSpan;
 import io.peerlink.statemachine.Conversations;
@@ -37,6 +38,8 @@ public final class OpenConversation {
     private boolean changed;
     private final ConversationActivity activity;
     private boolean holdsJobs;
+    private boolean isChannel;
+    private boolean hasNewMessages;
 
     private MessageRun.@Nullable Builder run;
     private long runFirst;
@@ -91,10 +94,35 @@ public final class OpenConversation {
         changed = true;
     }
 
-    /** Removes the content of the messages in these ranges of a stored run. Their positions, senders and times stay. */
+    /** Removes the content and the mentions of the messages in these ranges of a stored run. Their positions, senders, times and threads stay. */
     public void retract(Transaction transaction, long first, StoredRun stored, List<Interval> ranges) {
         transaction.put(Tables.MESSAGES, KeyCodec.numbered(conversation, first), stored.retracted(first, ranges));
+        for (Interval range : ranges) {
+            // A message with labels is alone in its span, and so in its range.
+            int offset = (int) (range.first() - first);
+            LabelIndex.mentioned(stored.sender(offset), stored.labels(offset))
+                    .forEach(peer -> LabelIndex.remove(transaction, conversation, peer, range.first()));
+        }
         activity.endStreakAt(ranges.get(ranges.size() - 1).last());
+        rewrites++;
+        changed = true;
+    }
+
+    /** Removes a peer from the mentions of a stored message. */
+    public void removeMention(Transaction transaction, StoredMessage message, String peer) {
+        LabelRecord before = message.labels();
+        LabelRecord labels = before.toBuilder()
+                .clearMentions()
+                .addAllMentions(before.getMentionsList().stream()
+                        .filter(name -> !name.equals(peer))
+                        .toList())
+                .setRootSender(before.getRootSender().equals(peer) ? "" : before.getRootSender())
+                .build();
+        transaction.put(
+                Tables.MESSAGES,
+                KeyCodec.numbered(conversation, message.first()),
+                message.run().relabeled(message.offset(), labels));
+        LabelIndex.remove(transaction, conversation, peer, message.sequence());
         rewrites++;
         changed = true;
     }
@@ -144,6 +172,16 @@ public final class OpenConversation {
         holdsJobs = true;
     }
 
+    /** Declares that the conversation is a channel, whose messages never expire. */
+    public void holdsChannel() {
+        isChannel = true;
+    }
+
+    /** Returns true if the conversation is a channel that got a message in this entry. */
+    boolean isChannelWithNewMessages() {
+        return isChannel && hasNewMessages;
+    }
+
     /** Returns true if the conversation has messages, all of which predate the conversation lists. */
     public boolean needsListing() {
         return lastSequence > 0 && !activity.isKnown();
@@ -160,8 +198,13 @@ public final class OpenConversation {
         return Math.max(1, Math.min(request.getTtlMs(), TTL_MS_MAX));
     }
 
-    /** Appends messages and returns the sequence of the first. */
-    public long append(String sender, SendMessage request, List<ByteString> bodies) {
+    /**
+     * Appends messages and returns the sequence of the first.
+     *
+     * @param labels null unless there is one body
+     */
+    public long append(String sender, SendMessage request, List<ByteString> bodies, @Nullable LabelRecord labels) {
+        hasNewMessages = true;
         MessageRun.Builder open = run;
         long first = lastSequence + 1;
         lastSequence += bodies.size();
@@ -179,6 +222,8 @@ public final class OpenConversation {
         int senderIndex = senderIndex(open, sender);
         StoredSpan.Builder last = span;
         if (last == null
+                || labels != null
+                || last.hasLabels()
                 || last.getSender() != senderIndex
                 || last.getExpiresAtMs() != expiresAtMs
                 || !last.getContentType().equals(request.getContentType())
@@ -192,6 +237,9 @@ public final class OpenConversation {
                     .setMetadata(request.getMetadata())
                     .setNoReceipts(request.getNoReceipts());
             span = last;
+        }
+        if (labels != null) {
+            last.setLabels(labels);
         }
         last.addAllBodies(bodies);
         return first;
@@ -236,7 +284,7 @@ public final class OpenConversation {
             return;
         }
         transaction.put(Tables.MESSAGES, KeyCodec.numbered(conversation, runFirst), sealed.build());
-        if (!holdsJobs) {
+        if (!holdsJobs && !isChannel) {
             taskQueue.putExpiries(conversation, runFirst, expiries);
         }
         if (!entry.reached(Formats.APPLICATIONS)) {

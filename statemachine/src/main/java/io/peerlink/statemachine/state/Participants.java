@@ -16,6 +16,9 @@ public record Participants(List<Participant> list, boolean hasMore) {
     /** Encloses the peer's name in the position of a past membership. No name contains this character. */
     private static final String LEFT = "~";
 
+    /** The position after all current memberships. */
+    public static final String BEFORE_FORMER = LEFT + LEFT + 0;
+
     /**
      * @param position the position after which the next page can start
      * @param membership the sequences during which the peer was a member
@@ -52,6 +55,13 @@ public record Participants(List<Participant> list, boolean hasMore) {
             addFormer(rows, prefix, former, max, found);
         }
         return new Participants(List.copyOf(found), found.size() >= max);
+    }
+
+    /** Like {@link #page}, for those that can be recipients. A channel has none. */
+    public static Participants recipients(Rows rows, String conversation, String after, int max) {
+        return Groups.isChannel(rows, conversation)
+                ? new Participants(List.of(), false)
+                : page(rows, conversation, after, max);
     }
 
     private static void addMembers(Rows rows, byte[] prefix, byte[] from, int max, List<Participant> found) {

@@ -71,6 +71,25 @@ public final class Revisions {
         state.report(new Effect.MessagesChanged(conversation, sequence, sequence));
     }
 
+    /** Records a new reply in the thread of a stored root. */
+    public void replied(long root, long reply) {
+        changed(root, message -> message.setReplies(message.getReplies() + 1).setLastReply(reply));
+    }
+
+    /** Records that a root has outlived some of its replies. That happens only above the floor, so clients reload in any case. */
+    public void repliesTrimmed(long root, int replies) {
+        ChangedMessageRecord message = ofMessage(transaction, conversation, root);
+        if (message.getReplies() > 0) {
+            transaction.put(
+                    Tables.CHANGED_MESSAGES,
+                    key(root),
+                    message.toBuilder()
+                            .setReplies(message.getReplies() - replies)
+                            .setLastReply(LabelIndex.last(transaction, conversation, LabelIndex.ofThread(root)))
+                            .build());
+        }
+    }
+
     public void retracted(long sequence) {
         if (isRecording()) {
             if (ofMessage(transaction, conversation, sequence).getReactionsCount() > 0) {
@@ -80,7 +99,7 @@ public final class Revisions {
         }
     }
 
-    /** Records that an erasure retracted or deleted messages in the range. They can be too many to list, so clients must reload. */
+    /** Records that an erasure retracted or deleted messages in the range. They are too many to list, so clients must reload. */
     public void erased(Interval range) {
         if (isRecording()) {
             requireReload();

@@ -1,6 +1,7 @@
 package io.peerlink.statemachine.state;
 
 import com.google.protobuf.ByteString;
+import io.peerlink.state.v1.LabelRecord;
 
 /** One message and the run that holds it, which starts at the sequence {@code first}. */
 public record StoredMessage(long sequence, long first, StoredRun run) {
@@ -18,6 +19,10 @@ public record StoredMessage(long sequence, long first, StoredRun run) {
 
     public String contentType() {
         return run.contentType(offset());
+    }
+
+    public LabelRecord labels() {
+        return run.labels(offset());
     }
 
     public boolean isRetracted() {

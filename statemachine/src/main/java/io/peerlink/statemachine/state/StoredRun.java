@@ -1,6 +1,7 @@
 package io.peerlink.statemachine.state;
 
 import com.google.protobuf.ByteString;
+import io.peerlink.state.v1.LabelRecord;
 import io.peerlink.state.v1.MessageRun;
 import io.peerlink.state.v1.StoredSpan;
 import io.peerlink.statemachine.LogPosition;
@@ -126,6 +127,34 @@ public final class StoredRun {
         return row.getSpans(spanAt(offset)).getMetadata();
     }
 
+    public LabelRecord labels(int offset) {
+        return row.getSpans(spanAt(offset)).getLabels();
+    }
+
+    /** One row of {@link LabelIndex}. */
+    public record Label(String label, int offset) {}
+
+    /** Returns the index rows of all messages, in the order of the messages. */
+    public List<Label> indexRows() {
+        List<Label> all = new ArrayList<>();
+        for (int i = 0; i < ends.length; i++) {
+            StoredSpan span = row.getSpans(i);
+            if (span.hasLabels()) {
+                for (String label : LabelIndex.labels(row.getSenders(span.getSender()), span.getLabels())) {
+                    all.add(new Label(label, ends[i] - 1));
+                }
+            }
+        }
+        return all;
+    }
+
+    /** Returns the row with other labels for a message that has some. */
+    MessageRun relabeled(int offset, LabelRecord labels) {
+        MessageRun.Builder changed = row.toBuilder();
+        changed.getSpansBuilder(spanAt(offset)).setLabels(labels);
+        return changed.build();
+    }
+
     /** Returns the bodies from an offset to the end of its span. The list is never empty. */
     public List<ByteString> bodiesFrom(int offset) {
         int index = spanAt(offset);
@@ -154,7 +183,7 @@ public final class StoredRun {
                 int start = (int) (ranges.get(next).first() - spanFirst);
                 addPart(changed, span, from, start);
                 from = (int) (ranges.get(next).last() - spanFirst) + 1;
-                changed.addSpans(span.toBuilder()
+                changed.addSpans(withoutMentions(span)
                         .setRetracted(true)
                         .clearContentType()
                         .clearEditedAtMs()
@@ -166,6 +195,14 @@ public final class StoredRun {
             addPart(changed, span, from, span.getBodiesCount());
         }
         return changed.build();
+    }
+
+    /** A retracted reply stays in its thread. */
+    private static StoredSpan.Builder withoutMentions(StoredSpan span) {
+        long thread = span.getLabels().getThread();
+        return thread == 0
+                ? span.toBuilder().clearLabels()
+                : span.toBuilder().setLabels(LabelRecord.newBuilder().setThread(thread));
     }
 
     /** Returns 0 if the body is the original one. */

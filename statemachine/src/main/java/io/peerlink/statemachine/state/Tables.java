@@ -27,6 +27,7 @@ import io.peerlink.state.v1.LastLeaseRecord;
 import io.peerlink.state.v1.LeaseRecord;
 import io.peerlink.state.v1.MarkRecord;
 import io.peerlink.state.v1.MemberRecord;
+import io.peerlink.state.v1.MentionRecord;
 import io.peerlink.state.v1.MessageRun;
 import io.peerlink.state.v1.MuteRecord;
 import io.peerlink.state.v1.NameRecord;
@@ -143,6 +144,9 @@ public final class Tables {
 
     public static final Table<ImportMarkRecord> IMPORT_MARKS =
             new Table<>(ColumnFamily.IMPORT_MARKS, ImportMarkRecord.parser());
+    public static final Table<Empty> LABELS = new Table<>(ColumnFamily.LABELS, Empty.parser());
+    public static final Table<MentionRecord> CHANNEL_MENTIONS =
+            new Table<>(ColumnFamily.CHANNEL_MENTIONS, MentionRecord.parser());
 
     private static final byte[] APPLIED_KEY = KeyCodec.name("applied");
 

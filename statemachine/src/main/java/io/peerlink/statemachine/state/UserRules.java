@@ -1,6 +1,7 @@
 package io.peerlink.statemachine.state;
 
 import io.peerlink.log.v1.IssuerRules;
+import io.peerlink.state.v1.GroupRecord;
 import io.peerlink.state.v1.PeerRecord;
 import io.peerlink.statemachine.Formats;
 import io.peerlink.statemachine.store.KeyCodec;
@@ -74,6 +75,14 @@ public final class UserRules {
     /** Returns the only keys with which the peer may react; empty if its issuer has no such list. */
     public List<String> reactionKeys(String peer) {
         return hasWindowsAndLists ? of(peer).getReactionsList() : List.of();
+    }
+
+    /** Returns true if the peer's issuer manages this public group, and lets its users join such groups without an invitation. */
+    public boolean mayJoinUninvited(String peer, GroupRecord group) {
+        IssuerRules rules = of(peer);
+        return rules.getJoinsPublicGroups()
+                && !group.getPrivate()
+                && group.getManagedBy().equals(rules.getIssuer());
     }
 
     /** Returns how many messages, schedules, edits and reactions the peer may write now. */

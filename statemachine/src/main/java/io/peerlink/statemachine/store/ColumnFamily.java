@@ -142,7 +142,11 @@ public enum ColumnFamily {
     // issuer |0| log index, name -> empty: each managed group under its latest change, and each erased user
     FEED(66),
     // user or group |0| member or nothing |0| sequence or 0 -> ImportMarkRecord
-    IMPORT_MARKS(67);
+    IMPORT_MARKS(67),
+    // conversation |0| mentioned peer, or "#" and the root of a thread |0| sequence -> empty
+    LABELS(68),
+    // peer |0| channel -> MentionRecord
+    CHANNEL_MENTIONS(69);
 
     private static final int LAST_OF_BASELINE = 22;
 

@@ -16,6 +16,7 @@ final class CheckedRun {
 
     private final Interval sequences;
     private final List<StoredRun.Span> spans;
+    private final List<StoredRun.Label> labels;
     private final List<Long> jobRows = new ArrayList<>();
     private final List<FinalState.Builder> keyed = new ArrayList<>();
     private long finalAtMs;
@@ -37,6 +38,7 @@ final class CheckedRun {
     CheckedRun(long first, StoredRun run) {
         this.sequences = new Interval(first, first + run.length() - 1);
         this.spans = run.spans();
+        this.labels = run.indexRows();
         this.finalAtMs = run.sentAtMs();
     }
 
@@ -60,6 +62,11 @@ final class CheckedRun {
     /** Returns the first sequences of the run's rows in JOBS, which must be deleted with it. */
     List<Long> jobRows() {
         return jobRows;
+    }
+
+    /** Returns the run's rows in LABELS, which must be deleted with it. */
+    List<StoredRun.Label> labels() {
+        return labels;
     }
 
     /** Returns the messages whose idempotency keys outlast the run, still without their recipients. */

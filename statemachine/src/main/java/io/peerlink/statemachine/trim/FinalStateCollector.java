@@ -77,7 +77,7 @@ final class FinalStateCollector {
     private void addRecipients() {
         String after = "";
         for (boolean more = true; more; ) {
-            Participants page = Participants.page(rows, conversation, after, PARTICIPANTS_PER_PAGE);
+            Participants page = Participants.recipients(rows, conversation, after, PARTICIPANTS_PER_PAGE);
             for (Participant participant : page.list()) {
                 addRecipient(participant.peer(), participant.membership().clip(range.first(), range.last()));
                 after = participant.position();

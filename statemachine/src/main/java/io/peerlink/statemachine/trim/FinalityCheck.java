@@ -42,7 +42,7 @@ final class FinalityCheck {
         }
         String after = "";
         for (boolean more = true; more && !runs.stream().allMatch(CheckedRun::isPending); ) {
-            Participants page = Participants.page(rows, conversation, after, PARTICIPANTS_PER_PAGE);
+            Participants page = Participants.recipients(rows, conversation, after, PARTICIPANTS_PER_PAGE);
             for (Participant participant : page.list()) {
                 check(runs, participant.peer(), participant.membership());
                 after = participant.position();

@@ -13,6 +13,8 @@ import io.peerlink.statemachine.store.Row;
 import io.peerlink.statemachine.store.Rows;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /**
  * Selects the next runs to delete in one conversation, and advances its {@link FloorRecord}. An instance checks one window of runs.
@@ -44,6 +46,7 @@ final class RunSelection {
     private final List<CheckedRun> window = new ArrayList<>();
 
     private int keyedMessages;
+    private int labels;
 
     /** The first sequence after the window. */
     private long next;
@@ -100,7 +103,7 @@ final class RunSelection {
     private int runsMax() {
         GroupRecord group =
                 Conversations.isDirect(conversation) ? null : rows.get(Tables.GROUPS, KeyCodec.name(conversation));
-        long members = group == null ? 1 : Math.max(1, group.getMemberCount());
+        long members = group == null || group.getChannel() ? 1 : Math.max(1, group.getMemberCount());
         return (int) Math.max(1, Math.min(WINDOW_RUNS_MAX, WINDOW_DELIVERIES_MAX / members));
     }
 
@@ -110,6 +113,7 @@ final class RunSelection {
         boolean full = !window.isEmpty()
                 && (window.size() == runsMax
                         || keyedMessages >= runsMax
+                        || labels >= budget.keysMax()
                         || budget.isExhausted()
                         || first - lastOfWindow().sequences().last() > GAP_MAX);
         budget.chargeRow(row.value().getSerializedSize());
@@ -120,6 +124,7 @@ final class RunSelection {
         }
         window.add(new CheckedRun(first, new StoredRun(row.value()), times.clockMs()));
         keyedMessages += lastOfWindow().keyed().size();
+        labels += lastOfWindow().labels().size();
         return true;
     }
 
@@ -146,12 +151,17 @@ final class RunSelection {
         List<Long> runs = new ArrayList<>();
         List<Long> jobs = new ArrayList<>();
         List<FinalState.Builder> keyed = new ArrayList<>();
+        SortedMap<String, List<Long>> indexRows = new TreeMap<>();
         long oldestKept = next;
         for (CheckedRun run : window) {
             if (run.finalAtMs() <= times.cutoffMs()) {
                 runs.add(run.sequences().first());
                 jobs.addAll(run.jobRows());
                 keyed.addAll(run.keyed());
+                run.labels()
+                        .forEach(row -> indexRows
+                                .computeIfAbsent(row.label(), any -> new ArrayList<>())
+                                .add(run.sequences().first() + row.offset()));
             } else {
                 oldestKept = Math.min(oldestKept, run.sequences().first());
                 long sinceMs = run.isPending() ? times.clockMs() : run.finalAtMs();
@@ -164,6 +174,10 @@ final class RunSelection {
         floor.setCheckedBelow(next).setUncheckedSinceMs(laterSinceMs);
         trim.addAllRuns(Deltas.of(runs)).addAllJobs(Deltas.of(jobs));
         budget.chargeKeys((long) runs.size() + jobs.size());
+        indexRows.forEach((label, sequences) -> {
+            trim.addLabelsBuilder().setLabel(label).addAllSequences(Deltas.of(sequences));
+            budget.chargeKeys(sequences.size());
+        });
         if (!keyed.isEmpty()) {
             new FinalStateCollector(rows, conversation, keyed, budget).collect();
             keyed.forEach(trim::addFinalStates);

@@ -4,6 +4,7 @@ import io.peerlink.log.v1.ConversationTrim;
 import io.peerlink.log.v1.PeerTrim;
 import io.peerlink.state.v1.FloorRecord;
 import io.peerlink.statemachine.Conversations;
+import io.peerlink.statemachine.state.Groups;
 import io.peerlink.statemachine.state.Interval;
 import io.peerlink.statemachine.state.Marks;
 import io.peerlink.statemachine.state.Participants;
@@ -24,7 +25,7 @@ import java.util.TreeSet;
  * itself, so a delayed plan leaves no ending behind.
  */
 final class StatePruning {
-    /** A prune costs several seeks, so a direct conversation that still has messages waits until this many are trimmed. */
+    /** A prune costs several seeks, so a direct conversation or a channel that still has messages waits until this many are trimmed. */
     private static final int DIRECT_MESSAGES_MIN = 64;
 
     private static final int PARTICIPANTS_PER_PAGE = 300;
@@ -34,6 +35,9 @@ final class StatePruning {
     private final String conversation;
     private final FloorRecord.Builder floor;
     private final PlanBudget budget;
+    /** A channel keeps no delivery state, so only its tenures are pruned. */
+    private final boolean isChannel;
+
     private final Set<String> visited = new TreeSet<>();
 
     /** The target of this prune. It falls if one peer has more rows than a plan can hold, and a later prune covers the rest. */
@@ -44,6 +48,7 @@ final class StatePruning {
         this.conversation = conversation;
         this.floor = floor;
         this.budget = budget;
+        this.isChannel = floor.getFirstSequence() > floor.getForgottenBelow() && Groups.isChannel(rows, conversation);
     }
 
     /** Adds the next rows to {@code trim}. Returns false if more remain. */
@@ -52,8 +57,8 @@ final class StatePruning {
             return true;
         }
         below = floor.getPruneAfter().isEmpty() ? floor.getFirstSequence() : floor.getPruneBelow();
-        Participants page = Participants.page(rows, conversation, floor.getPruneAfter(), PARTICIPANTS_PER_PAGE);
-        String done = floor.getPruneAfter();
+        String done = isChannel && floor.getPruneAfter().isEmpty() ? Participants.BEFORE_FORMER : floor.getPruneAfter();
+        Participants page = Participants.page(rows, conversation, done, PARTICIPANTS_PER_PAGE);
         for (Participant participant : page.list()) {
             prune(participant, trim);
             done = participant.position();
@@ -71,7 +76,7 @@ final class StatePruning {
 
     private boolean isDue(long lastSequence) {
         long trimmed = floor.getFirstSequence() - floor.getForgottenBelow();
-        boolean mayWait = Conversations.isDirect(conversation)
+        boolean mayWait = (Conversations.isDirect(conversation) || isChannel)
                 && floor.getFirstSequence() <= lastSequence
                 && floor.getPruneAfter().isEmpty();
         return trimmed >= (mayWait ? DIRECT_MESSAGES_MIN : 1);
@@ -80,7 +85,7 @@ final class StatePruning {
     private void prune(Participant participant, ConversationTrim.Builder trim) {
         PeerTrim.Builder peer = PeerTrim.newBuilder();
         // A peer with several memberships appears once for each.
-        if (visited.add(participant.peer())) {
+        if (!isChannel && visited.add(participant.peer())) {
             byte[] prefix = KeyCodec.prefix(conversation, participant.peer());
             peer.addAllDeliveredSteps(Deltas.of(steps(Marks.DELIVERED, prefix)))
                     .addAllReadSteps(Deltas.of(steps(Marks.READ, prefix)))

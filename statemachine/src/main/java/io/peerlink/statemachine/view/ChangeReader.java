@@ -2,6 +2,7 @@ package io.peerlink.statemachine.view;
 
 import io.peerlink.state.v1.AppliedRecord;
 import io.peerlink.state.v1.ChangeRecord;
+import io.peerlink.state.v1.ChangedMessageRecord;
 import io.peerlink.state.v1.ConversationRecord;
 import io.peerlink.state.v1.FormerMemberRecord;
 import io.peerlink.state.v1.ReactionCount;
@@ -11,11 +12,14 @@ import io.peerlink.statemachine.StateView;
 import io.peerlink.statemachine.TimelineView.Message;
 import io.peerlink.statemachine.TimelineView.Page;
 import io.peerlink.statemachine.TimelineView.Reaction;
+import io.peerlink.statemachine.TimelineView.Replies;
 import io.peerlink.statemachine.TimelineView.Revision;
+import io.peerlink.statemachine.state.Entitlements;
 import io.peerlink.statemachine.state.Floors;
 import io.peerlink.statemachine.state.FormerMembers;
 import io.peerlink.statemachine.state.GroupVisibility;
 import io.peerlink.statemachine.state.Interval;
+import io.peerlink.statemachine.state.LabelIndex;
 import io.peerlink.statemachine.state.Reactions;
 import io.peerlink.statemachine.state.Revisions;
 import io.peerlink.statemachine.state.Tables;
@@ -24,15 +28,18 @@ import io.peerlink.statemachine.store.ReadSnapshot;
 import io.peerlink.statemachine.store.Row;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 
-/** Reads the changes and reactions of one conversation, as one peer may see them. An instance serves one call. */
+/** Reads the changes, reactions and reply counts of one conversation, as one peer may see them. An instance serves one call. */
 final class ChangeReader {
     /** After this many changes to messages that the viewer cannot read, reloading is cheaper than the search. */
     private static final int HIDDEN_MAX = 10_000;
 
     private static final int LOOK_BACK_MAX = 50;
+    /** The replies that one call counts for a viewer that cannot read them all. Further counts are too low. */
+    private static final int COUNTED_MAX = 10_000;
     /** A page ends once it has decoded runs of this size. Changes are in no order of position, so each may need another run. */
     private static final long RUN_BYTES_MAX = 32L << 20;
 
@@ -43,6 +50,7 @@ final class ChangeReader {
     private final RevisionRecord record;
     private final AppliedRecord applied;
     private final long visibleFrom;
+    private int counted;
 
     ChangeReader(ReadSnapshot rows, MessageReader messages, String conversation, String viewer) {
         this.rows = rows;
@@ -115,11 +123,37 @@ final class ChangeReader {
         return former == null ? 0 : Math.min(trimmed, former.getUntilSequence());
     }
 
-    List<Reaction> reactions(StateView.MessagesView message) {
-        List<ReactionCount> counts = record.getChangedMessages() == 0 || message.retracted()
-                ? List.of()
-                : Revisions.ofMessage(rows, conversation, message.firstSequence())
-                        .getReactionsList();
+    Message describe(StateView.MessagesView message, Optional<Map<StateView.RecipientState, Integer>> states) {
+        ChangedMessageRecord changed = record.getChangedMessages() == 0
+                ? ChangedMessageRecord.getDefaultInstance()
+                : Revisions.ofMessage(rows, conversation, message.firstSequence());
+        return new Message(message, reactions(message, changed), replies(message.firstSequence(), changed), states);
+    }
+
+    private Replies replies(long root, ChangedMessageRecord changed) {
+        if (changed.getReplies() == 0 || (visibleFrom > 0 && root >= visibleFrom)) {
+            return new Replies(changed.getReplies(), changed.getLastReply());
+        }
+        // The viewer knows the root from a past membership, and must not learn of the replies that it cannot read.
+        Interval all = new Interval(root + 1, changed.getLastReply());
+        Interval past = visibleFrom == 0 ? all : all.clip(1, visibleFrom - 1);
+        List<Long> readable = new ArrayList<>();
+        if (!past.isEmpty()) {
+            Entitlements.walk(rows, conversation, viewer, past, part -> addReplies(root, part, readable));
+        }
+        addReplies(root, all.clip(past.last() + 1, Interval.OPEN), readable);
+        return readable.isEmpty() ? Replies.NONE : new Replies(readable.size(), readable.get(readable.size() - 1));
+    }
+
+    private boolean addReplies(long root, Interval range, List<Long> replies) {
+        List<Long> found = LabelIndex.find(rows, conversation, LabelIndex.ofThread(root), range, COUNTED_MAX - counted);
+        replies.addAll(found);
+        counted += 1 + found.size();
+        return counted < COUNTED_MAX;
+    }
+
+    private List<Reaction> reactions(StateView.MessagesView message, ChangedMessageRecord changed) {
+        List<ReactionCount> counts = message.retracted() ? List.of() : changed.getReactionsList();
         List<String> own =
                 counts.isEmpty() ? List.of() : Reactions.keysOf(rows, viewer, conversation, message.firstSequence());
         Departure departure = counts.isEmpty() || visibleFrom > 0 ? null : Departure.of(rows, conversation, viewer);
@@ -145,7 +179,8 @@ final class ChangeReader {
                         List.copyOf(scan.found),
                         scan.more,
                         scan.more ? Optional.of(at(scan.last)) : revision(),
-                        trimmedUpTo()));
+                        trimmedUpTo(),
+                        0));
     }
 
     private final class Scan {
@@ -182,7 +217,7 @@ final class ChangeReader {
                             || bytes > StateView.HISTORY_BODY_BYTES_MAX
                             || runBytes > RUN_BYTES_MAX);
             if (!more) {
-                found.add(new Message(message, reactions(message), Optional.empty()));
+                found.add(describe(message, Optional.empty()));
                 last = change.lastNumber();
             }
             return !more;

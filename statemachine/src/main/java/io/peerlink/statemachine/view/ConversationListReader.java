@@ -1,7 +1,9 @@
 package io.peerlink.statemachine.view;
 
 import io.peerlink.state.v1.ConversationRecord;
+import io.peerlink.state.v1.GroupRecord;
 import io.peerlink.state.v1.MemberRecord;
+import io.peerlink.state.v1.MuteRecord;
 import io.peerlink.state.v1.NameKind;
 import io.peerlink.statemachine.ChatView;
 import io.peerlink.statemachine.ChatView.Conversation;
@@ -12,9 +14,11 @@ import io.peerlink.statemachine.StateView;
 import io.peerlink.statemachine.state.ConversationLists;
 import io.peerlink.statemachine.state.Floors;
 import io.peerlink.statemachine.state.GroupVisibility;
+import io.peerlink.statemachine.state.Groups;
 import io.peerlink.statemachine.state.Interval;
 import io.peerlink.statemachine.state.Marks;
 import io.peerlink.statemachine.state.Mutes;
+import io.peerlink.statemachine.state.Pairs;
 import io.peerlink.statemachine.state.Tables;
 import io.peerlink.statemachine.store.KeyCodec;
 import io.peerlink.statemachine.store.ReadSnapshot;
@@ -173,7 +177,7 @@ final class ConversationListReader {
         Optional<StateView.MessagesView> last = visible.isEmpty()
                 ? Optional.empty()
                 : Optional.ofNullable(messages.find(entry.id(), visible.last()))
-                        .map(found -> found.view(visible.last()));
+                        .map(found -> found.view(visible.last()).withMentionsFor(peer));
         long readUpTo = Marks.READ.watermark(rows, entry.id(), peer);
         UnreadCounter unread = new UnreadCounter(rows, messages, entry.id(), peer);
         unread.count(entry.record(), visible.clip(Math.max(readUpTo, afterSequence) + 1, Interval.OPEN));
@@ -185,15 +189,24 @@ final class ConversationListReader {
                 readUpTo,
                 unread.unread(),
                 unread.isMinimum(),
+                unread.mentions(),
                 details(entry.id()));
     }
 
     private ChatView.Details details(String id) {
+        GroupRecord group = Groups.findOrEmpty(rows, id);
+        Optional<String> pairedWith = Pairs.other(group, peer);
         String displayName = Conversations.otherSide(id, peer)
+                .or(() -> pairedWith.filter(any -> group.getTitle().isEmpty()))
                 .map(other -> DirectoryReader.displayName(rows, other, peer))
-                .orElseGet(() -> Objects.requireNonNull(rows.get(Tables.GROUPS, KeyCodec.name(id)))
-                        .getTitle());
+                .orElse(group.getTitle());
+        MuteRecord mute = Mutes.of(rows, peer, id);
         return new ChatView.Details(
-                displayName, new ChangeReader(rows, messages, id, peer).revision(), Mutes.untilMs(rows, peer, id));
+                displayName,
+                new ChangeReader(rows, messages, id, peer).revision(),
+                mute.getUntilMs(),
+                mute.getExceptMentions(),
+                group.getChannel(),
+                pairedWith.orElse(""));
     }
 }

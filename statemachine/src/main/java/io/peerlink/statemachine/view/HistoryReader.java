@@ -1,21 +1,26 @@
 package io.peerlink.statemachine.view;
 
+import com.google.protobuf.Empty;
 import io.peerlink.statemachine.Conversations;
 import io.peerlink.statemachine.StateView;
 import io.peerlink.statemachine.StateView.HistoryPage;
 import io.peerlink.statemachine.StateView.MessagesView;
+import io.peerlink.statemachine.TimelineView.Filter;
 import io.peerlink.statemachine.state.Entitlements;
 import io.peerlink.statemachine.state.Floors;
 import io.peerlink.statemachine.state.GroupVisibility;
 import io.peerlink.statemachine.state.Interval;
+import io.peerlink.statemachine.state.LabelIndex;
 import io.peerlink.statemachine.state.Messages;
 import io.peerlink.statemachine.state.StoredRun;
 import io.peerlink.statemachine.state.Tables;
 import io.peerlink.statemachine.store.KeyCodec;
 import io.peerlink.statemachine.store.ReadSnapshot;
+import io.peerlink.statemachine.store.Row;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
@@ -27,15 +32,27 @@ import org.jspecify.annotations.Nullable;
 final class HistoryReader {
     /** The maximum number of memberships scanned for one page. Without it, a peer with many empty memberships could stall other queries. */
     private static final int MEMBERSHIPS_MAX = 10_000;
+    /** A page without replies ends after it has passed this many. */
+    private static final int SKIPPED_MAX = 5_000;
+    /** A filtered page ends once it has decoded runs of this size. */
+    private static final long RUN_BYTES_MAX = 32L << 20;
 
     private final ReadSnapshot rows;
     private final MessageReader messages;
     private final String conversation;
+    private final Filter filter;
+    private long covered;
 
-    HistoryReader(ReadSnapshot rows, MessageReader messages, String conversation) {
+    HistoryReader(ReadSnapshot rows, MessageReader messages, String conversation, Filter filter) {
+        this.filter = filter;
         this.rows = rows;
         this.messages = messages;
         this.conversation = conversation;
+    }
+
+    /** Returns the last sequence that the page includes or has skipped, in the direction of reading. */
+    long covered() {
+        return covered;
     }
 
     Optional<HistoryPage> read(String viewer, long beforeSequence, int messagesMax) {
@@ -85,12 +102,22 @@ final class HistoryReader {
 
     /** Returns false once the page is full. */
     private boolean collectForward(Interval interval, Page page) {
-        if (!page.more) {
+        String label = page.label;
+        if (page.more || interval.isEmpty()) {
+            return !page.more;
+        }
+        if (label != null) {
+            rows.scan(
+                    Tables.LABELS,
+                    LabelIndex.key(conversation, label, interval.first()),
+                    KeyCodec.after(LabelIndex.key(conversation, label, interval.last())),
+                    page::addIndexed);
+        } else {
             Messages.walk(rows, conversation, interval.first(), interval.last(), (first, row) -> {
                 MessageReader.Found found = new MessageReader.Found(conversation, first, new StoredRun(row));
                 Interval part = interval.clip(first, found.lastSequence());
                 return LongStream.rangeClosed(part.first(), part.last())
-                        .allMatch(sequence -> page.add(found.view(sequence)));
+                        .allMatch(sequence -> page.add(found, sequence));
             });
         }
         return !page.more;
@@ -104,6 +131,15 @@ final class HistoryReader {
     private long collect(Interval interval, Page page) {
         if (interval.isEmpty()) {
             return interval.last();
+        }
+        String label = page.label;
+        if (label != null) {
+            rows.scanBack(
+                    Tables.LABELS,
+                    LabelIndex.key(conversation, label, interval.first()),
+                    LabelIndex.key(conversation, label, interval.last()),
+                    page::addIndexed);
+            return interval.first() - 1;
         }
         // The first row is often cached, and may fill the page.
         var newest = messages.floor(conversation, interval.last());
@@ -128,26 +164,53 @@ final class HistoryReader {
         private final String viewer;
         private final int messagesMax;
         private final List<MessagesView> collected = new ArrayList<>();
+        /** The label of the selected messages, if the index lists them. */
+        private final @Nullable String label;
+
         private long bodyBytes;
+        private long lastRun;
+        private long runBytes;
+        private int skipped;
         private boolean more;
 
         private Page(String viewer, int messagesMax) {
             this.viewer = viewer;
             this.messagesMax = messagesMax;
+            this.label = switch (filter.kind()) {
+                case THREAD -> LabelIndex.ofThread(filter.root());
+                case MENTIONS -> viewer;
+                case ALL, WITHOUT_REPLIES -> null;
+            };
         }
 
         /** Adds the row's messages within the interval. Returns true if older rows may add more. */
         private boolean addAll(MessageReader.Found row, Interval interval) {
             Interval part = interval.clip(row.first(), row.lastSequence());
             for (long sequence = part.last(); sequence >= part.first(); sequence--) {
-                if (!add(row.view(sequence))) {
+                if (!add(row, sequence)) {
                     return false;
                 }
             }
             return row.first() > interval.first();
         }
 
-        private boolean add(MessagesView stored) {
+        private boolean addIndexed(Row<Empty> row) {
+            return add(Objects.requireNonNull(messages.find(conversation, row.lastNumber())), row.lastNumber());
+        }
+
+        private boolean add(MessageReader.Found row, long sequence) {
+            if (!filter.equals(Filter.ALL) && (skipped == SKIPPED_MAX || runBytes > RUN_BYTES_MAX)) {
+                more = true;
+                return false;
+            }
+            runBytes += row.first() == lastRun ? 0 : row.run().bytes();
+            lastRun = row.first();
+            MessagesView stored = row.view(sequence);
+            if (filter.equals(Filter.WITHOUT_REPLIES) && stored.labels().thread() != 0) {
+                skipped++;
+                covered = sequence;
+                return true;
+            }
             MessagesView message = Departure.visible(rows, viewer, stored);
             bodyBytes += message.bodyBytes() + message.metadata().size();
             // The first message is always included, so that paging makes progress even if the message is too large.
@@ -155,13 +218,14 @@ final class HistoryReader {
             more = tooLarge || collected.size() >= messagesMax;
             if (!more) {
                 collected.add(message);
+                covered = sequence;
             }
             return !more;
         }
 
         /** Ends the page before it is full. The caller can request older messages starting from the oldest one on the page. */
         private void endEarly() {
-            more = !collected.isEmpty();
+            more = covered != 0;
         }
 
         private HistoryPage finish() {

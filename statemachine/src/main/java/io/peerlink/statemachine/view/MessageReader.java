@@ -1,6 +1,7 @@
 package io.peerlink.statemachine.view;
 
 import com.google.protobuf.ByteString;
+import io.peerlink.statemachine.Labels;
 import io.peerlink.statemachine.StateView.MessagesView;
 import io.peerlink.statemachine.state.StoredRun;
 import io.peerlink.statemachine.state.Tables;
@@ -73,7 +74,8 @@ final class MessageReader {
                     run.editedAtMs(offset),
                     false,
                     run.isImported(offset),
-                    run.version(offset));
+                    run.version(offset),
+                    Labels.of(run.labels(offset)));
         }
 
         boolean isRetracted(long sequence) {

@@ -7,10 +7,9 @@ import io.peerlink.statemachine.WebhookView;
 import io.peerlink.statemachine.state.Entitlements;
 import io.peerlink.statemachine.state.InboxRows;
 import io.peerlink.statemachine.state.Interval;
+import io.peerlink.statemachine.state.LabelIndex;
 import io.peerlink.statemachine.state.Marks;
 import io.peerlink.statemachine.state.Messages;
-import io.peerlink.statemachine.state.Mutes;
-import io.peerlink.statemachine.state.Peers;
 import io.peerlink.statemachine.state.StoredRun;
 import io.peerlink.statemachine.state.Tables;
 import io.peerlink.statemachine.store.KeyCodec;
@@ -18,6 +17,7 @@ import io.peerlink.statemachine.store.Rows;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -45,6 +45,7 @@ final class NotificationPlanner {
     /** The last inbox sequence of each conversation in the entries that were read. */
     private final Map<String, Long> lastEntries = new TreeMap<>();
 
+    private NotifiedRecord before = NotifiedRecord.getDefaultInstance();
     private long readUpTo;
     private int spans;
 
@@ -65,7 +66,7 @@ final class NotificationPlanner {
                 || (cursor.getHead() == cursor.getConfirmed() && !webhook.untilRead())) {
             return new WebhookView.NotifyStep.Idle();
         }
-        NotifiedRecord before = notified(rows, peer, webhook.owner());
+        before = notified(rows, peer, webhook.owner());
         before.getAheadList().forEach(ahead -> reported.put(ahead.getConversation(), ahead.getUpToSequence()));
         read(
                 webhook.untilRead()
@@ -151,31 +152,69 @@ final class NotificationPlanner {
                 .filter(other -> other.conversation().equals(first.conversation()))
                 .toList();
         Pending last = merged.get(merged.size() - 1);
-        long count = merged.stream()
-                .mapToLong(part -> part.range().last() - part.range().first() + 1)
-                .sum();
-        pending.removeIf(other -> other.conversation().equals(first.conversation()));
-        reported.put(first.conversation(), last.range().last());
-        if (Mutes.untilMs(rows, peer, first.conversation()) > nowMs
-                || Peers.findOrEmpty(rows, peer).getSuspended()) {
+        String conversation = first.conversation();
+        NavigableMap<Long, String> mentions = mentions(conversation, merged);
+        Interest interest = Interest.of(rows, peer, conversation, nowMs);
+        if (interest == Interest.MENTIONS
+                && !mentions.isEmpty()
+                && mentions.firstKey() > first.range().first()) {
+            // The first mention is due later than the muted messages in front of it.
+            pending.removeIf(other ->
+                    other.conversation().equals(conversation) && other.range().last() < mentions.firstKey());
+            reported.put(conversation, mentions.firstKey() - 1);
+            return new WebhookView.NotifyStep.Report(Optional.empty(), position());
+        }
+        pending.removeIf(other -> other.conversation().equals(conversation));
+        reported.put(conversation, last.range().last());
+        if (interest == Interest.NOTHING || (interest == Interest.MENTIONS && mentions.isEmpty())) {
             // The position is logged, so that the end of the mute or the suspension causes no post for these messages.
             return new WebhookView.NotifyStep.Report(Optional.empty(), position());
         }
-        return new WebhookView.NotifyStep.Report(
-                Optional.of(new WebhookView.Unconfirmed(
-                        first.conversation(),
+        long count = merged.stream()
+                .mapToLong(part -> part.range().last() - part.range().first() + 1)
+                .sum();
+        WebhookView.Unconfirmed post = interest == Interest.MENTIONS
+                ? new WebhookView.Unconfirmed(
+                        conversation,
+                        mentions.firstKey(),
+                        mentions.lastKey(),
+                        mentions.size(),
+                        mentions.lastEntry().getValue(),
+                        sentAtMs,
+                        true)
+                : new WebhookView.Unconfirmed(
+                        conversation,
                         first.range().first(),
                         last.range().last(),
                         count,
                         last.sender(),
-                        sentAtMs)),
-                position());
+                        sentAtMs,
+                        !mentions.isEmpty());
+        return new WebhookView.NotifyStep.Report(Optional.of(post), position());
+    }
+
+    /** Returns the senders of the messages that mention the peer, by sequence. */
+    private NavigableMap<Long, String> mentions(String conversation, List<Pending> parts) {
+        Interval all = new Interval(
+                parts.get(0).range().first(),
+                parts.get(parts.size() - 1).range().last());
+        NavigableMap<Long, String> mentions = new TreeMap<>();
+        int part = 0;
+        for (long sequence : LabelIndex.find(rows, conversation, peer, all, ENTRIES_MAX)) {
+            while (parts.get(part).range().last() < sequence) {
+                part++;
+            }
+            if (parts.get(part).range().contains(sequence)) {
+                mentions.put(sequence, parts.get(part).sender());
+            }
+        }
+        return mentions;
     }
 
     /** Returns the position before the first message that remains to be reported. */
     private NotifiedRecord position() {
         long upTo = pending.isEmpty() ? readUpTo : pending.get(0).inboxSequence() - 1;
-        NotifiedRecord.Builder position = NotifiedRecord.newBuilder().setInboxSequence(upTo);
+        NotifiedRecord.Builder position = before.toBuilder().clearAhead().setInboxSequence(upTo);
         reported.forEach((conversation, sequence) -> {
             if (lastEntries.getOrDefault(conversation, 0L) > upTo) {
                 position.addAheadBuilder().setConversation(conversation).setUpToSequence(sequence);

@@ -22,6 +22,7 @@ import io.peerlink.statemachine.store.RocksStore;
 import io.peerlink.statemachine.store.Rows;
 import io.peerlink.statemachine.store.Table;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -133,11 +134,23 @@ final class SnapshotGroupView implements GroupView {
     }
 
     @Override
-    public Audience audience(String group, boolean adminsOnly, Predicate<String> filter) {
+    public Audience audience(
+            String group, boolean adminsOnly, Collection<String> candidates, Predicate<String> filter) {
         List<String> peers = new ArrayList<>();
         int[] members = {0};
         byte[] prefix = KeyCodec.prefix(group);
         try (ReadSnapshot rows = store.snapshot()) {
+            GroupRecord record = Groups.findOrEmpty(rows, group);
+            if (record.getChannel() && record.getMemberCount() > candidates.size()) {
+                List<String> wanted = candidates.stream().filter(filter).toList();
+                for (String peer : wanted) {
+                    MemberRecord member = rows.get(Tables.MEMBERS, KeyCodec.names(group, peer));
+                    if (member != null && (!adminsOnly || GroupVisibility.isAdmin(member))) {
+                        peers.add(peer);
+                    }
+                }
+                return new Audience(peers, wanted.size(), true);
+            }
             rows.scan(Tables.MEMBERS, prefix, KeyCodec.endOf(prefix), row -> {
                 String peer = KeyCodec.nameAt(row.key(), prefix.length);
                 if ((!adminsOnly || GroupVisibility.isAdmin(row.value())) && filter.test(peer)) {
@@ -146,8 +159,8 @@ final class SnapshotGroupView implements GroupView {
                 members[0]++;
                 return true;
             });
+            return new Audience(peers, members[0], record.getChannel());
         }
-        return new Audience(peers, members[0]);
     }
 
     private static boolean isGroup(Rows rows, String name) {
@@ -167,6 +180,8 @@ final class SnapshotGroupView implements GroupView {
                 member.map(own -> GroupVisibility.visibleAfter(rows, name, own)).orElse(0L),
                 record.getTitle(),
                 record.getRetentionMs(),
-                record.getManagedBy());
+                record.getManagedBy(),
+                record.getChannel(),
+                record.getPair());
     }
 }

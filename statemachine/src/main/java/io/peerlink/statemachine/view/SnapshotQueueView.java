@@ -168,7 +168,8 @@ final class SnapshotQueueView implements QueueView {
                 view.editedAtMs(),
                 view.withheld(),
                 view.imported(),
-                view.version());
+                view.version(),
+                view.labels());
     }
 
     @Override

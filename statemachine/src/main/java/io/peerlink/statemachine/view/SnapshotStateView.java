@@ -2,6 +2,7 @@ package io.peerlink.statemachine.view;
 
 import com.google.protobuf.ByteString;
 import io.peerlink.state.v1.NameKind;
+import io.peerlink.statemachine.ChannelView;
 import io.peerlink.statemachine.ChatView;
 import io.peerlink.statemachine.EndingView;
 import io.peerlink.statemachine.ErasureView;
@@ -214,8 +215,9 @@ public final class SnapshotStateView implements StateView {
 
     @Override
     public Optional<HistoryPage> history(String viewer, String conversation, long beforeSequence, int messagesMax) {
-        return query(rows -> new HistoryReader(rows, new MessageReader(rows, runs), conversation)
-                .read(viewer, beforeSequence, messagesMax));
+        return query(
+                rows -> new HistoryReader(rows, new MessageReader(rows, runs), conversation, TimelineView.Filter.ALL)
+                        .read(viewer, beforeSequence, messagesMax));
     }
 
     @Override
@@ -343,6 +345,11 @@ public final class SnapshotStateView implements StateView {
     @Override
     public GroupView groups() {
         return new SnapshotGroupView(store);
+    }
+
+    @Override
+    public ChannelView channels() {
+        return new SnapshotChannelView(store, runs);
     }
 
     @Override

@@ -6,7 +6,6 @@ import io.peerlink.state.v1.IdempotencyRecord;
 import io.peerlink.statemachine.Conversations;
 import io.peerlink.statemachine.StateView;
 import io.peerlink.statemachine.TimelineView;
-import io.peerlink.statemachine.TimelineView.Message;
 import io.peerlink.statemachine.TimelineView.Page;
 import io.peerlink.statemachine.TimelineView.Revision;
 import io.peerlink.statemachine.TimelineView.Selection;
@@ -39,7 +38,7 @@ final class SnapshotTimelineView implements TimelineView {
             }
             MessageReader messages = new MessageReader(rows, runs);
             ChangeReader changes = new ChangeReader(rows, messages, conversation, viewer);
-            HistoryReader history = new HistoryReader(rows, messages, conversation);
+            HistoryReader history = new HistoryReader(rows, messages, conversation, selection.filter());
             StateView.HistoryPage page = selection.after().isPresent()
                     ? history.readForward(
                             viewer,
@@ -54,14 +53,13 @@ final class SnapshotTimelineView implements TimelineView {
                     .count(selection.states() ? page.messages() : List.of());
             return Optional.of(new Page(
                     page.messages().stream()
-                            .map(message -> new Message(
-                                    message,
-                                    changes.reactions(message),
-                                    Optional.ofNullable(states.get(message.firstSequence()))))
+                            .map(message ->
+                                    changes.describe(message, Optional.ofNullable(states.get(message.firstSequence()))))
                             .toList(),
                     page.more(),
                     changes.revision(),
-                    changes.trimmedUpTo()));
+                    changes.trimmedUpTo(),
+                    page.more() && !selection.filter().equals(Filter.ALL) ? history.covered() : 0));
         }
     }
 

@@ -3,6 +3,7 @@ package io.peerlink.statemachine.view;
 import io.peerlink.state.v1.PeerRecord;
 import io.peerlink.state.v1.WebhookRecord;
 import io.peerlink.statemachine.WebhookView;
+import io.peerlink.statemachine.state.ChannelMentions;
 import io.peerlink.statemachine.state.Peers;
 import io.peerlink.statemachine.state.RestoreHold;
 import io.peerlink.statemachine.state.Tables;
@@ -95,7 +96,9 @@ final class SnapshotWebhookView implements WebhookView {
                 long passed = untilRead
                         ? NotificationPlanner.notified(rows, last[0], owner).getInboxSequence()
                         : row.value().getConfirmed();
-                PeerRecord peer = row.value().getHead() > passed ? rows.get(Tables.PEERS, row.key()) : null;
+                boolean mayHaveWork = row.value().getHead() > passed
+                        || !ChannelMentions.of(rows, last[0]).isEmpty();
+                PeerRecord peer = mayHaveWork ? rows.get(Tables.PEERS, row.key()) : null;
                 if (peer != null && peer.getIssuer().equals(issuer)) {
                     users.add(last[0]);
                 }
@@ -108,7 +111,17 @@ final class SnapshotWebhookView implements WebhookView {
     @Override
     public NotifyStep nextNotification(Webhook webhook, String peer, long nowMs) {
         try (ReadSnapshot rows = store.snapshot()) {
-            return new NotificationPlanner(rows, new MessageReader(rows, runs), webhook, peer).plan(nowMs);
+            MessageReader messages = new MessageReader(rows, runs);
+            NotifyStep mentions = new MentionPlanner(rows, messages, webhook, peer).plan(nowMs);
+            if (mentions instanceof NotifyStep.Report) {
+                return mentions;
+            }
+            NotifyStep inbox = new NotificationPlanner(rows, messages, webhook, peer).plan(nowMs);
+            boolean mentionIsNext = inbox instanceof NotifyStep.Idle
+                    || (inbox instanceof NotifyStep.Wait one
+                            && mentions instanceof NotifyStep.Wait other
+                            && other.untilMs() < one.untilMs());
+            return mentionIsNext ? mentions : inbox;
         }
     }
 }

@@ -4,6 +4,7 @@ import io.peerlink.statemachine.StateView;
 import io.peerlink.statemachine.StateView.RecipientState;
 import io.peerlink.statemachine.state.Entitlements;
 import io.peerlink.statemachine.state.GroupVisibility;
+import io.peerlink.statemachine.state.Groups;
 import io.peerlink.statemachine.state.Interval;
 import io.peerlink.statemachine.state.JobRange;
 import io.peerlink.statemachine.state.Marks;
@@ -39,7 +40,9 @@ final class StateCounter {
         page.stream()
                 .filter(message -> message.sender().equals(sender))
                 .forEach(message -> counts.put(message.firstSequence(), new EnumMap<>(RecipientState.class)));
-        if (counts.isEmpty() || GroupVisibility.hidesMembers(rows, conversation, sender)) {
+        if (counts.isEmpty()
+                || Groups.isChannel(rows, conversation)
+                || GroupVisibility.hidesMembers(rows, conversation, sender)) {
             return Map.of();
         }
         if (rows.get(Tables.QUEUES, KeyCodec.name(conversation)) != null) {

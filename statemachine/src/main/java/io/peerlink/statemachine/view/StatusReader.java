@@ -10,6 +10,7 @@ import io.peerlink.statemachine.StateView.RecipientView;
 import io.peerlink.statemachine.state.Entitlements;
 import io.peerlink.statemachine.state.Floors;
 import io.peerlink.statemachine.state.GroupVisibility;
+import io.peerlink.statemachine.state.Groups;
 import io.peerlink.statemachine.state.JobRange;
 import io.peerlink.statemachine.state.Marks;
 import io.peerlink.statemachine.state.Tables;
@@ -59,7 +60,7 @@ final class StatusReader {
         }
         if (viewer != null
                 && !viewer.equals(sender)
-                && !Entitlements.isRecipient(rows, conversation, sequence, sender, viewer)
+                && !GroupVisibility.showsStatus(rows, conversation, sequence, sender, viewer)
                 && !GroupVisibility.manages(rows, conversation, viewer)) {
             return Optional.empty();
         }
@@ -70,7 +71,9 @@ final class StatusReader {
         do {
             batch = viewer != null && GroupVisibility.hidesMembers(rows, conversation, viewer)
                     ? Stream.of(viewer)
-                            .filter(own -> !own.equals(sender) && own.compareTo(afterPeer) > 0)
+                            .filter(own -> !Groups.isChannel(rows, conversation)
+                                    && !own.equals(sender)
+                                    && own.compareTo(afterPeer) > 0)
                             .toList()
                     : Entitlements.recipients(rows, conversation, sequence, sender, after, BATCH_SIZE);
             for (String peer : batch) {

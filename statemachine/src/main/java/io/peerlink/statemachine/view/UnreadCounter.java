@@ -3,16 +3,20 @@ package io.peerlink.statemachine.view;
 import io.peerlink.state.v1.ConversationRecord;
 import io.peerlink.statemachine.state.Entitlements;
 import io.peerlink.statemachine.state.Interval;
+import io.peerlink.statemachine.state.LabelIndex;
 import io.peerlink.statemachine.state.StoredRun;
 import io.peerlink.statemachine.state.UndeliveredRanges;
 import io.peerlink.statemachine.store.Rows;
+import java.util.List;
 
 /**
- * Counts a peer's unread messages in one conversation, with bounded work. The last sender's streak is counted from the conversation's
+ * Counts a peer's unread messages and mentions in one conversation, with bounded work. The last sender's streak is counted from the conversation's
  * record, and only the messages before it are read. An instance serves one call.
  */
 final class UnreadCounter {
     private static final int ENDINGS_MAX = 200;
+    private static final int MENTIONS_MAX = 1_000;
+    private static final int MENTION_BYTES = 256;
     /** The fixed cost of reading a row, in addition to its size. */
     private static final int ROW_BYTES = 4 * 1024;
     /** About 250 small rows. */
@@ -23,6 +27,7 @@ final class UnreadCounter {
     private final String conversation;
     private final String peer;
     private long unread;
+    private long mentions;
     private long cost;
     private boolean isMinimum;
 
@@ -35,6 +40,10 @@ final class UnreadCounter {
 
     long unread() {
         return unread;
+    }
+
+    long mentions() {
+        return mentions;
     }
 
     boolean isMinimum() {
@@ -54,9 +63,19 @@ final class UnreadCounter {
         var endings = UndeliveredRanges.within(rows, conversation, peer, range.first(), range.last(), ENDINGS_MAX);
         isMinimum = endings.size() == ENDINGS_MAX;
         long last = isMinimum ? endings.get(ENDINGS_MAX - 1).range().last() : range.last();
-        for (Interval open : UndeliveredRanges.subtract(range.first(), last, endings)) {
+        List<Interval> parts = UndeliveredRanges.subtract(range.first(), last, endings);
+        for (Interval open : parts) {
             add(record.getLastSender(), open.clip(record.getStreakAfter() + 1, Interval.OPEN));
             countStored(open.clip(1, record.getStreakAfter()));
+        }
+        if (unread > 0 || isMinimum) {
+            List<Long> found = LabelIndex.find(rows, conversation, peer, range.clip(1, last), MENTIONS_MAX);
+            mentions = found.stream()
+                    .filter(sequence -> parts.stream().anyMatch(part -> part.contains(sequence)))
+                    .count();
+            isMinimum |= found.size() == MENTIONS_MAX;
+            unread = Math.max(unread, mentions);
+            cost += (long) MENTION_BYTES * found.size();
         }
     }
 

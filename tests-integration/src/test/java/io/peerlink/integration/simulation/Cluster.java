@@ -144,6 +144,7 @@ final class Cluster {
                 0,
                 0,
                 0,
+                0,
                 100,
                 0,
                 0,

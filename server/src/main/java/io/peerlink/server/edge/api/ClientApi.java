@@ -19,4 +19,7 @@ public interface ClientApi {
 
     /** Returns the requests in progress, and whether this router hands its clients over. */
     OpenRequests requests();
+
+    /** Returns the cluster format, as far as this router knows it. */
+    int clusterFormat();
 }

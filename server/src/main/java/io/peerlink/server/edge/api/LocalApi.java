@@ -586,6 +586,11 @@ public final class LocalApi implements ClientApi, BackupApi {
         }
     }
 
+    @Override
+    public int clusterFormat() {
+        return context.format().inForce();
+    }
+
     public SessionDrain drain() {
         return drain;
     }

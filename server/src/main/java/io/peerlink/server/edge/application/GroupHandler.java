@@ -87,6 +87,8 @@ public final class GroupHandler {
                 .setMembers(group.members())
                 .setTitle(group.title())
                 .setManagedBy(group.managedBy())
+                .setChannel(group.channel())
+                .setPair(group.pair())
                 .setRetentionMs(writes.mapper().chat().retention().ofGroup(group.retentionMs()))
                 .setVisibleAfter(group.visibleAfter());
         group.membership()

@@ -76,11 +76,16 @@ public final class ChatHandler {
                     .setReadUpToSequence(conversation.readUpTo())
                     .setUnread(conversation.unread())
                     .setUnreadIsMinimum(conversation.unreadIsMinimum())
+                    .setUnreadMentions(conversation.unreadMentions())
+                    .setChannel(conversation.details().channel())
+                    .setPairedWith(conversation.details().pairedWith())
                     .setDisplayName(hidden ? "" : conversation.details().displayName())
                     .setRevision(TimelineQueries.text(conversation.details().revision()));
             long mutedUntilMs = conversation.details().mutedUntilMs();
             if (mutedUntilMs > view.clockMs()) {
-                summary.setMuted(true).setMutedUntilMs(mutedUntilMs == Long.MAX_VALUE ? 0 : mutedUntilMs);
+                summary.setMuted(true)
+                        .setMutedExceptMentions(conversation.details().mutedExceptMentions())
+                        .setMutedUntilMs(mutedUntilMs == Long.MAX_VALUE ? 0 : mutedUntilMs);
             }
             conversation.lastMessage().ifPresent(last -> summary.setLastMessage(FrameMapper.messages(last)));
         }

@@ -4,6 +4,7 @@ import io.peerlink.protocol.v1.AwaitReplyResponse;
 import io.peerlink.protocol.v1.ErrorCode;
 import io.peerlink.protocol.v1.ReceiptKind;
 import io.peerlink.server.dispatch.Dispatcher;
+import io.peerlink.server.edge.protocol.ErrorMapper;
 import io.peerlink.server.edge.protocol.FailureMapper;
 import io.peerlink.server.edge.protocol.FrameMapper;
 import io.peerlink.server.edge.protocol.RouterException;
@@ -12,6 +13,7 @@ import io.peerlink.statemachine.ChatView;
 import io.peerlink.statemachine.Conversations;
 import io.peerlink.statemachine.EndingView;
 import io.peerlink.statemachine.QueueView;
+import io.peerlink.statemachine.Rejection;
 import io.peerlink.statemachine.StateView;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -54,6 +56,9 @@ final class ReplySource implements LongPoll.Source<AwaitReplyResponse> {
                         view.endings().finalStatus(peer, conversation, sequence).map(EndingView.FinalStatus::status))
                 .or(() -> PeerQueries.statusAfterErasure(view, peer, conversation, sequence))
                 .filter(found -> found.sender().equals(peer));
+        if (status.isPresent() && view.channels().exists(conversation)) {
+            throw new RouterException(ErrorMapper.error(Rejection.NO_RECIPIENTS));
+        }
         if (status.isPresent()) {
             describe(status.get(), response);
             lastState = response.build();

@@ -30,14 +30,15 @@ public final class ActivityMapper {
                         && !sent.repeated()) {
                     SendMessage send = request.getSendMessage();
                     MessagesView messages = new MessagesView(
-                            sent.conversation(),
-                            sent.firstMessageSequence() + from - run.firstSequence(),
-                            peer,
-                            sent.sentAtMs(),
-                            sent.sentAtMs() + send.getTtlMs(),
-                            send.getContentType(),
-                            send.getBodiesList().subList((int) (from - first), (int) (to - first)),
-                            send.getMetadata());
+                                    sent.conversation(),
+                                    sent.firstMessageSequence() + from - run.firstSequence(),
+                                    peer,
+                                    sent.sentAtMs(),
+                                    sent.sentAtMs() + send.getTtlMs(),
+                                    send.getContentType(),
+                                    send.getBodiesList().subList((int) (from - first), (int) (to - first)),
+                                    send.getMetadata())
+                            .withLabels(sent.labels());
                     signals.add(Signal.newBuilder()
                             .setSent(FrameMapper.messages(messages))
                             .build());

@@ -142,6 +142,18 @@ public final class ApplicationMapper {
             Collection<String> members,
             PutGroupRequest request) {
         String group = Names.require(request.getGroup());
+        if (request.getChannel() && request.getPair()) {
+            throw new RouterException(
+                    ErrorCode.BAD_REQUEST,
+                    "a group cannot be both a channel and a room for two",
+                    "set one of channel and pair");
+        }
+        if (request.getPair() && members.size() > 2) {
+            throw new RouterException(
+                    ErrorCode.BAD_REQUEST,
+                    "a room for two cannot have " + members.size() + " members",
+                    "name at most two, or omit pair");
+        }
         BackEndCommand.Builder command = BackEndCommand.newBuilder().setIssuer(issuer.name());
         command.getPutGroupBuilder()
                 .getGroupBuilder()
@@ -149,6 +161,8 @@ public final class ApplicationMapper {
                 .setReserved(issuer.derives(group) || isReservedForOther(config.access(), issuer, group))
                 .setTitle(request.getTitle())
                 .setRetentionMs(request.getRetentionMs())
+                .setChannel(request.getChannel())
+                .setPair(request.getPair())
                 .setSharedHistory(request.getSharedHistory())
                 .setAnnouncements(request.getAnnouncements());
         command.getPutGroupBuilder()

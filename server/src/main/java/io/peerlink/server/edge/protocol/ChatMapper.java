@@ -124,7 +124,9 @@ public final class ChatMapper {
 
     public Command mute(Principal caller, SetMuteRequest request) {
         long untilMs = request.getUntilMs() == 0 ? Long.MAX_VALUE : clock.fromReal(request.getUntilMs());
-        return build(command(caller, request.getConversation()).setMuteUntilMs(request.getMuted() ? untilMs : 0));
+        return build(command(caller, request.getConversation())
+                .setMuteUntilMs(request.getMuted() ? untilMs : 0)
+                .setMuteExceptMentions(request.getExceptMentions()));
     }
 
     public static Command polled(Principal caller) {

@@ -20,6 +20,8 @@ public final class CommandWriter {
     /** The estimated size of a request without its bodies: names, checksum and tags. */
     private static final int REQUEST_BYTES = 64;
 
+    private static final int NAME_BYTES = 66;
+
     private final SessionRequests.Builder command;
     private final List<Command> commands = new ArrayList<>(1);
     private int bytes;
@@ -49,7 +51,7 @@ public final class CommandWriter {
         if (request == null || !template.equals(common)) {
             request = start(Request.newBuilder().setSendMessage(template));
             common = template;
-            bytes += template.getMetadata().size();
+            bytes += template.getMetadata().size() + NAME_BYTES * template.getMentionsCount();
         }
         request.getSendMessageBuilder().addBodies(body);
         count(request, body.size(), checksum);

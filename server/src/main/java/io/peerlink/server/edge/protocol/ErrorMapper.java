@@ -45,6 +45,10 @@ public final class ErrorMapper {
             case BAD_TITLE, BAD_ORDER_KEY, NOT_AN_EMOJI, REACTION_NOT_LISTED, NOT_A_USER -> ErrorCode.BAD_REQUEST;
             case PROFILE_FIXED, GRANT_NOT_TRANSFERABLE -> ErrorCode.NOT_PERMITTED;
             case ALLOWANCE_USED -> ErrorCode.RATE_LIMITED;
+            case CHANNEL_FULL, PAIR_FULL -> ErrorCode.GROUP_FULL;
+            case CHANNEL_SHARES_HISTORY, LABELS_ON_JOB -> ErrorCode.BAD_REQUEST;
+            case UNKNOWN_THREAD -> ErrorCode.UNKNOWN_MESSAGE;
+            case OTHER_KIND_OF_GROUP -> ErrorCode.GROUP_EXISTS;
             case TOO_MANY_MANAGED_GROUPS -> ErrorCode.TOO_MANY_GROUPS;
             case NOT_MANAGED, IMPORT_SENDER_UNKNOWN -> ErrorCode.UNKNOWN_NAME;
             default -> ErrorCode.valueOf(rejection.name());
@@ -84,6 +88,7 @@ public final class ErrorMapper {
             case TOO_MANY_GROUPS -> limit(limits.groupsPerPeer(), "limits.groups-per-peer");
             case TOO_MANY_MANAGED_GROUPS -> limit(limits.managedGroupsPerPeer(), "limits.managed-groups-per-peer");
             case GROUP_FULL, TOO_MANY_BANNED -> limit(limits.membersPerGroup(), "limits.members-per-group");
+            case CHANNEL_FULL -> limit(limits.membersPerChannel(), "limits.members-per-channel");
             case TOO_MANY_BLOCKED -> limit(limits.blockedPerPeer(), "limits.blocked-per-peer");
             case TOO_MANY_INVITED ->
                 " for the group" + limit(limits.membersPerGroup(), "limits.members-per-group") + ", for the recipient"
@@ -130,6 +135,15 @@ public final class ErrorMapper {
             case FANOUT_LIMITED -> "too many group messages arrived at once, or you exceeded the delivery rate limit";
             case TOO_MANY_GROUPS -> "you are a member of too many groups";
             case GROUP_FULL -> "the group is full";
+            case CHANNEL_FULL -> "the channel is full";
+            case PAIR_FULL -> "this room for two belongs to two other users";
+            case NO_RECIPIENTS ->
+                "a channel's messages have no recipients, so there is no delivery or reply to await or cancel";
+            case CHANNEL_SHARES_HISTORY -> "a channel always shares its history";
+            case OTHER_KIND_OF_GROUP -> "the group exists, and cannot become a channel or a room for two";
+            case BAD_MENTIONS -> "the mentions must be at most 50 peer names";
+            case UNKNOWN_THREAD -> "the thread must be the number of a message that you can read in this conversation";
+            case LABELS_ON_JOB -> "a job cannot have a thread or mentions";
             case REGISTRATION_CLOSED -> "registration is closed (access.registration)";
             case INVITE_NEEDED -> "registration requires an invite";
             case INVITE_INVALID -> "the invite is unknown, used, expired, revoked or for another name";
@@ -236,7 +250,13 @@ public final class ErrorMapper {
             case RATE_LIMITED -> "send more slowly, or keep fewer requests in flight";
             case FANOUT_LIMITED -> "retry later, send more slowly, or use smaller groups";
             case TOO_MANY_GROUPS -> "leave a group first";
-            case GROUP_FULL -> "use another group";
+            case GROUP_FULL, CHANNEL_FULL -> "use another group";
+            case PAIR_FULL, OTHER_KIND_OF_GROUP -> "create a group with another name";
+            case NO_RECIPIENTS -> "send without waiting, or retract the message; use a group to track deliveries";
+            case CHANNEL_SHARES_HISTORY -> "use a group to hide earlier messages from new members";
+            case BAD_MENTIONS -> "pass peer names without @, such as ann,bob";
+            case UNKNOWN_THREAD -> "check the number; the message may be older than the retention or your membership";
+            case LABELS_ON_JOB -> "omit them, or use headers";
             case INBOX_FULL, INBOX_BYTES_FULL, SHARE_FULL, SHARE_BYTES_FULL ->
                 "retry after the recipient has received some messages";
             case REGISTRATION_CLOSED -> "ask an operator of this cluster";

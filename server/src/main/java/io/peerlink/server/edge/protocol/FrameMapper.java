@@ -375,6 +375,8 @@ public final class FrameMapper {
                 .setWithheld(view.withheld())
                 .setImported(view.imported())
                 .setVersion(view.version())
+                .setThread(view.labels().thread())
+                .addAllMentions(view.labels().mentions())
                 .build();
     }
 

@@ -23,6 +23,7 @@ final class GroupChangeMapper {
                 .setGroup(group)
                 .setMembershipsMax(limits.groupsPerPeer())
                 .setManagedMembershipsMax(limits.managedGroupsPerPeer())
+                .setChannelMembersMax(limits.membersPerChannel())
                 .setMembersMax(limits.membersPerGroup());
     }
 

@@ -48,6 +48,7 @@ public final class IdempotencyMapper {
                         .setContent(Signatures.sha256(send.toBuilder()
                                 .clearTo()
                                 .clearIdempotencyKey()
+                                .clearNeedsRecipients()
                                 .build()
                                 .toByteString()))
                         .build());

@@ -1,6 +1,7 @@
 package io.peerlink.server.edge.protocol;
 
 import static io.peerlink.text.FieldLimits.CONTENT_TYPE_LENGTH_MAX;
+import static io.peerlink.text.FieldLimits.MENTIONS_MAX;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.MessageLite;
@@ -92,6 +93,7 @@ public final class RequestMapper {
                                                 request.getCreateGroup().getSharedHistory())
                                         .setAnnouncements(
                                                 request.getCreateGroup().getAnnouncements())
+                                        .setChannel(request.getCreateGroup().getChannel())
                                         .setPrivate(request.getCreateGroup().getPrivate())));
             case JOIN_GROUP ->
                 named(
@@ -183,6 +185,9 @@ public final class RequestMapper {
                 .setOrderKey(MetadataMapper.orderHash(send))
                 .setCanonicalOrderKey(fault.isEmpty() ? MetadataMapper.canonicalOrderHash(send) : "")
                 .addAllConfinedIssuers(chat.confinedIssuers())
+                .setThread(FrameMapper.unsigned(send.getThread()))
+                .addAllMentions(fault.isEmpty() ? mentions(send) : List.of())
+                .setNeedsRecipients(send.getNeedsRecipients() && !send.hasSchedule())
                 .setMetadata(fault.isEmpty() ? MetadataMapper.encode(send) : ByteString.EMPTY);
         if (send.hasSchedule()) {
             attributes.setSchedule(ScheduleMapper.command(send, limits, clock));
@@ -190,7 +195,9 @@ public final class RequestMapper {
             attributes.setStreamWindowMs(limits.editWindow().toMillis());
         }
         SendMessage template = attributes.build();
-        byte[] head = send.toBuilder().clearBodies().build().toByteArray();
+        // A client omits needs_recipients when it resends to an older router.
+        byte[] head =
+                send.toBuilder().clearBodies().clearNeedsRecipients().build().toByteArray();
         List<ByteString> bodies = send.getBodiesCount() == 0 ? List.of(ByteString.EMPTY) : send.getBodiesList();
         if (!send.getIdempotencyKey().isEmpty()
                 && hasValidKey(send)
@@ -218,6 +225,22 @@ public final class RequestMapper {
         }
     }
 
+    private static List<String> mentions(Send send) {
+        return send.getMentionsCount() == 0
+                ? List.of()
+                : send.getMentionsList().stream()
+                        .map(Names::require)
+                        .distinct()
+                        .sorted()
+                        .toList();
+    }
+
+    private static boolean hasValidMentions(Send send) {
+        return send.getMentionsCount() <= MENTIONS_MAX
+                && send.getMentionsList().stream()
+                        .allMatch(name -> Names.canonical(name).isPresent());
+    }
+
     private static boolean hasValidKey(Send send) {
         return send.getBodiesCount() <= 1 && IdempotencyMapper.isValid(send.getIdempotencyKey());
     }
@@ -238,6 +261,9 @@ public final class RequestMapper {
         }
         if (send.hasSchedule() && !ScheduleMapper.isValid(send, clock.realMillis())) {
             return Optional.of(Rejection.BAD_SCHEDULE);
+        }
+        if (send.getMentionsCount() > 0 && !hasValidMentions(send)) {
+            return Optional.of(Rejection.BAD_MENTIONS);
         }
         long ttlMs = send.getTtlMs();
         if (ttlMs != 0 && (ttlMs < TTL_MIN_MS || ttlMs > limits.ttl().toMillis())) {

@@ -10,6 +10,7 @@ import io.peerlink.protocol.v1.Send;
 import io.peerlink.server.agreement.ClusterTime;
 import io.peerlink.server.config.ServerConfig.Limits;
 import io.peerlink.server.edge.auth.Principal;
+import io.peerlink.statemachine.Labels;
 import io.peerlink.statemachine.ScheduleView;
 import io.peerlink.statemachine.StateView.MessagesView;
 import java.time.Duration;
@@ -57,14 +58,15 @@ public final class ScheduleMapper {
         schedule.message()
                 .filter(any -> withContent)
                 .ifPresent(send -> scheduled.setMessage(FrameMapper.messages(new MessagesView(
-                        schedule.conversation(),
-                        0,
-                        schedule.sender(),
-                        0,
-                        schedule.dueAtMs() + send.getTtlMs(),
-                        send.getContentType(),
-                        send.getBodiesList(),
-                        send.getMetadata()))));
+                                schedule.conversation(),
+                                0,
+                                schedule.sender(),
+                                0,
+                                schedule.dueAtMs() + send.getTtlMs(),
+                                send.getContentType(),
+                                send.getBodiesList(),
+                                send.getMetadata())
+                        .withLabels(new Labels(send.getThread(), send.getMentionsList())))));
         return scheduled.build();
     }
 

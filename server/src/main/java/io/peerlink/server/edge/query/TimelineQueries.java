@@ -16,11 +16,13 @@ import io.peerlink.statemachine.Rejection;
 import io.peerlink.statemachine.StateView;
 import io.peerlink.statemachine.StateView.RecipientState;
 import io.peerlink.statemachine.TimelineView;
+import io.peerlink.statemachine.TimelineView.Filter;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** The queries for a conversation's history and its changes, as functions of the applied state. They throw {@link RouterException}. */
 public final class TimelineQueries {
@@ -49,7 +51,27 @@ public final class TimelineQueries {
                 .setMore(page.more())
                 .setRevision(text(page.revision()))
                 .setTrimmedUpTo(page.trimmedUpTo())
+                .setNextSequence(page.next())
                 .build();
+    }
+
+    private static Filter filter(GetHistoryRequest request) {
+        long given = Stream.of(
+                        request.hasThread(),
+                        request.getMentionsMe(),
+                        !request.getIdempotencyKey().isEmpty())
+                .filter(set -> set)
+                .count();
+        if (given > 1) {
+            throw new RouterException(
+                    ErrorCode.BAD_REQUEST,
+                    "a thread, mentions and an idempotency key cannot be combined",
+                    "pass only one of them");
+        }
+        if (request.hasThread()) {
+            return request.getThread() == 0 ? Filter.WITHOUT_REPLIES : Filter.thread(request.getThread());
+        }
+        return request.getMentionsMe() ? Filter.MENTIONS : Filter.ALL;
     }
 
     private static TimelineView.Selection byPosition(GetHistoryRequest request) {
@@ -59,7 +81,8 @@ public final class TimelineQueries {
                         : OptionalLong.empty(),
                 request.getBeforeSequence(),
                 Pages.size(request.getPageSize()),
-                request.getStates());
+                request.getStates(),
+                filter(request));
     }
 
     private static TimelineView.Selection byKey(
@@ -76,7 +99,7 @@ public final class TimelineQueries {
                 .map(mapped -> view.timelines().sentWithKey(caller, mapped).orElse(0))
                 .orElse(0L);
         return new TimelineView.Selection(
-                OptionalLong.of(Math.max(0, sequence - 1)), sequence + 1, 1, request.getStates());
+                OptionalLong.of(Math.max(0, sequence - 1)), sequence + 1, 1, request.getStates(), filter(request));
     }
 
     public static ListChangesResponse listChanges(Principal principal, StateView view, ListChangesRequest request) {
@@ -135,7 +158,9 @@ public final class TimelineQueries {
     }
 
     private static Messages message(TimelineView.Message message) {
-        Messages.Builder wire = FrameMapper.messages(message.content()).toBuilder();
+        Messages.Builder wire = FrameMapper.messages(message.content()).toBuilder()
+                .setReplies(message.replies().count())
+                .setLastReply(message.replies().lastSequence());
         message.reactions()
                 .forEach(reaction -> wire.addReactionsBuilder()
                         .setKey(reaction.key())

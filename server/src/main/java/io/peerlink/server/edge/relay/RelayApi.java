@@ -77,6 +77,11 @@ public final class RelayApi implements ClientApi, BackupApi, AutoCloseable {
         return local.requests();
     }
 
+    @Override
+    public int clusterFormat() {
+        return local.clusterFormat();
+    }
+
     public RelayContext context() {
         return relay;
     }

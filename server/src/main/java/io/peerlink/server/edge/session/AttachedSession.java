@@ -145,8 +145,8 @@ final class AttachedSession implements DeliverySink {
             if (failure != null) {
                 endWith(ErrorMapper.error(failure));
             } else {
-                // Each watched peer costs a read.
-                quota().chargeRequests(watch.getPresenceOfCount(), 1);
+                // Each watched peer or channel costs a read.
+                quota().chargeRequests((long) watch.getPresenceOfCount() + watch.getChannelsCount(), 1);
                 resumeReadingAfter(quota().pauseNanos());
             }
         });

@@ -6,6 +6,7 @@ import io.peerlink.protocol.v1.Outcomes;
 import io.peerlink.protocol.v1.Ping;
 import io.peerlink.protocol.v1.Pong;
 import io.peerlink.protocol.v1.RouterFrame;
+import io.peerlink.server.edge.protocol.SharedFrame;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 
@@ -31,6 +32,12 @@ final class FrameWriter {
 
     /** Sends a frame, unless the stream has ended. */
     synchronized void write(RouterFrame frame) {
+        if (!ended) {
+            transport.write(frame);
+        }
+    }
+
+    synchronized void write(SharedFrame frame) {
         if (!ended) {
             transport.write(frame);
         }

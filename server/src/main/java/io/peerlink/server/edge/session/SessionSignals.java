@@ -1,8 +1,9 @@
 package io.peerlink.server.edge.session;
 
+import static io.peerlink.text.FieldLimits.WATCHED_CHANNELS_MAX;
+
 import io.peerlink.log.v1.Command;
 import io.peerlink.protocol.v1.ErrorCode;
-import io.peerlink.protocol.v1.RouterFrame;
 import io.peerlink.protocol.v1.Watch;
 import io.peerlink.server.edge.auth.Principal;
 import io.peerlink.server.edge.auth.Scope;
@@ -26,11 +27,7 @@ final class SessionSignals {
     SessionSignals(Signals signals, Principal principal, FrameWriter writer) {
         this.signals = signals;
         this.principal = principal;
-        this.watcher = new Watcher(
-                principal.peer(),
-                writer::isWritable,
-                signal ->
-                        writer.write(RouterFrame.newBuilder().setSignal(signal).build()));
+        this.watcher = new Watcher(principal.peer(), writer::isWritable, writer::write);
     }
 
     synchronized void open() {
@@ -48,6 +45,12 @@ final class SessionSignals {
                 throw new RouterException(
                         ErrorCode.BAD_REQUEST, "too many peers to watch (limit 1,000)", "watch fewer peers");
             }
+            if (watch.getChannelsCount() > WATCHED_CHANNELS_MAX) {
+                throw new RouterException(
+                        ErrorCode.BAD_REQUEST,
+                        "too many channels to watch (limit 100)",
+                        "watch only those that are on screen");
+            }
             List<String> peers = watch.getPresenceOfList().stream()
                     .map(Names::require)
                     .distinct()
@@ -60,6 +63,10 @@ final class SessionSignals {
                             .setChanges(watch.getChanges())
                             .setCancelledJobs(watch.getCancelledJobs())
                             .addAllPresenceOf(peers)
+                            .addAllChannels(watch.getChannelsList().stream()
+                                    .map(Names::require)
+                                    .distinct()
+                                    .toList())
                             .build());
         } catch (RuntimeException e) {
             return CompletableFuture.failedFuture(e);

@@ -2,6 +2,7 @@ package io.peerlink.server.edge.session;
 
 import com.google.protobuf.ByteString;
 import io.peerlink.protocol.v1.RouterFrame;
+import io.peerlink.server.edge.protocol.SharedFrame;
 import java.net.SocketAddress;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
@@ -15,6 +16,11 @@ import org.jspecify.annotations.Nullable;
 public interface SessionTransport {
     /** Sends a frame. Does nothing if the client is gone. */
     void write(RouterFrame frame);
+
+    /** Like {@link #write(RouterFrame)}. A transport whose encoding is expensive shares it. */
+    default void write(SharedFrame shared) {
+        write(shared.frame());
+    }
 
     /** Ends the stream after the frames already written. Called at most once. */
     void close();

@@ -2,6 +2,7 @@ package io.peerlink.server.edge.signal;
 
 import io.peerlink.protocol.v1.ChangedConversation;
 import io.peerlink.protocol.v1.Signal;
+import io.peerlink.server.edge.protocol.SharedFrame;
 import io.peerlink.server.raft.LinearizableReads;
 import io.peerlink.statemachine.Conversations;
 import io.peerlink.statemachine.Effect;
@@ -11,6 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
@@ -19,21 +21,32 @@ import java.util.stream.Collectors;
 
 /**
  * Merges the changes of each conversation into one signal per sweep. A group then rests for a millisecond per member, because every member
- * answers the signal with a query. One thread may add while another publishes.
+ * answers the signal with a query. A channel counts only the members that get the signal from this router. One thread may add while another publishes.
  */
 final class ChangeSignals {
     /** About 20 MiB with the longest names. */
     private static final int PENDING_MAX = 50_000;
 
+    private static final int NEW_MESSAGES_REST_MS = 1_000;
+    /** Examining this many peers costs about as much as one member's query. */
+    private static final int EXAMINED_PER_MS = 10;
+
     private enum Kind {
         MESSAGES,
+        /** In a channel. */
+        NEW_MESSAGES,
         GROUP,
         GROUP_FOR_ADMINS,
         MUTE
     }
 
     /** @param peer the only recipient; empty for the conversation's participants */
-    private record Subject(Kind kind, String conversation, String peer) {}
+    private record Subject(Kind kind, String conversation, String peer) {
+        /** Returns the same value for all subjects that have the same signal. */
+        Subject forEveryone() {
+            return new Subject(kind == Kind.GROUP_FOR_ADMINS ? Kind.GROUP : kind, conversation, "");
+        }
+    }
 
     /** Covers the changed messages. */
     private record Range(long first, long last) {
@@ -54,6 +67,10 @@ final class ChangeSignals {
     void add(Effect effect, Predicate<String> watches) {
         if (effect instanceof Effect.MessagesChanged changed) {
             put(new Subject(Kind.MESSAGES, changed.conversation(), ""), new Range(changed.first(), changed.last()));
+        } else if (effect instanceof Effect.ChannelAppended appended) {
+            put(new Subject(Kind.NEW_MESSAGES, appended.channel(), ""), Range.NONE);
+        } else if (effect instanceof Effect.Mentioned mentioned && watches.test(mentioned.peer())) {
+            put(new Subject(Kind.NEW_MESSAGES, mentioned.channel(), mentioned.peer()), Range.NONE);
         } else if (effect instanceof Effect.MuteChanged mute && watches.test(mute.peer())) {
             put(new Subject(Kind.MUTE, mute.conversation(), mute.peer()), Range.NONE);
         } else if (effect instanceof Effect.GroupChanged group) {
@@ -72,43 +89,73 @@ final class ChangeSignals {
         }
     }
 
-    /** Sends the signals that are due. Returns false if changes were dropped since the last call. */
-    boolean publish(LinearizableReads reads, Predicate<String> watches, BiConsumer<String, Signal> send) {
+    /**
+     * Sends the signals that are due. Returns false if changes were dropped since the last call.
+     *
+     * @param online includes every peer that watches
+     */
+    boolean publish(
+            LinearizableReads reads,
+            Set<String> online,
+            Predicate<String> watches,
+            BiConsumer<String, SharedFrame> send) {
         sweeps++;
         resting.values().removeIf(until -> until <= sweeps);
-        Map<Signal, List<Subject>> due = pending.keySet().stream()
+        Map<Subject, List<Subject>> due = pending.keySet().stream()
                 .filter(subject -> !resting.containsKey(subject))
-                .collect(Collectors.groupingBy(ChangeSignals::signal));
-        due.forEach((signal, subjects) -> subjects.stream()
-                .flatMap(subject -> reads.read(view -> take(view, subject, watches)).stream())
-                .distinct()
-                .forEach(peer -> send.accept(peer, signal)));
+                .collect(Collectors.groupingBy(Subject::forEveryone));
+        due.forEach((merged, subjects) -> {
+            List<String> peers = subjects.stream()
+                    .flatMap(subject -> reads.read(view -> take(view, subject, online, watches)).stream())
+                    .distinct()
+                    .toList();
+            if (!peers.isEmpty()) {
+                SharedFrame frame = Watcher.frame(reads.read(view -> signal(view, merged)));
+                peers.forEach(peer -> send.accept(peer, frame));
+            }
+        });
         return !overflowed.getAndSet(false);
     }
 
     /** Removes a pending subject, and returns its recipients. */
-    private List<String> take(StateView view, Subject subject, Predicate<String> watches) {
+    private List<String> take(StateView view, Subject subject, Set<String> online, Predicate<String> watches) {
         Range range = Objects.requireNonNull(pending.remove(subject));
         if (!subject.peer().isEmpty()) {
-            return List.of(subject.peer());
+            if (subject.kind() != Kind.NEW_MESSAGES) {
+                return List.of(subject.peer());
+            }
+            resting.put(subject, sweeps + NEW_MESSAGES_REST_MS / Signals.SWEEP_MS);
+            return view.channels().hasMember(subject.conversation(), subject.peer())
+                    ? List.of(subject.peer())
+                    : List.of();
         }
         if (Conversations.isDirect(subject.conversation())) {
             return Conversations.sides(subject.conversation());
         }
-        GroupView.Audience audience =
-                view.groups().audience(subject.conversation(), subject.kind() == Kind.GROUP_FOR_ADMINS, watches);
-        resting.put(subject, sweeps + audience.members() / Signals.SWEEP_MS);
+        GroupView.Audience audience = view.groups()
+                .audience(subject.conversation(), subject.kind() == Kind.GROUP_FOR_ADMINS, online, watches);
+        resting.put(subject, sweeps + restMs(subject.kind(), audience) / Signals.SWEEP_MS);
         return subject.kind() == Kind.MESSAGES
                 ? view.timelines().readers(audience.peers(), subject.conversation(), range.first(), range.last())
                 : audience.peers();
     }
 
-    private static Signal signal(Subject subject) {
+    private static int restMs(Kind kind, GroupView.Audience audience) {
+        int restMs = audience.channel()
+                ? Math.max(audience.peers().size(), audience.examined() / EXAMINED_PER_MS)
+                : audience.examined();
+        return kind == Kind.NEW_MESSAGES ? Math.max(NEW_MESSAGES_REST_MS, restMs) : restMs;
+    }
+
+    private static Signal signal(StateView view, Subject subject) {
         ChangedConversation conversation = ChangedConversation.newBuilder()
                 .setConversation(subject.conversation())
+                .setLastSequence(
+                        subject.kind() == Kind.NEW_MESSAGES ? view.channels().lastSequence(subject.conversation()) : 0)
                 .build();
         return switch (subject.kind()) {
-            case MESSAGES -> Signal.newBuilder().setChanged(conversation).build();
+            case MESSAGES, NEW_MESSAGES ->
+                Signal.newBuilder().setChanged(conversation).build();
             case GROUP, GROUP_FOR_ADMINS ->
                 Signal.newBuilder().setGroupChanged(conversation).build();
             case MUTE -> Signal.newBuilder().setMuteChanged(conversation).build();

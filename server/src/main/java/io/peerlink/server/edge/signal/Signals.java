@@ -2,11 +2,13 @@ package io.peerlink.server.edge.signal;
 
 import io.peerlink.log.v1.Command;
 import io.peerlink.protocol.v1.CancelledJob;
+import io.peerlink.protocol.v1.ChangedConversation;
 import io.peerlink.protocol.v1.Presence;
 import io.peerlink.protocol.v1.Signal;
 import io.peerlink.protocol.v1.Typing;
 import io.peerlink.protocol.v1.Watch;
 import io.peerlink.server.edge.protocol.ActivityMapper;
+import io.peerlink.server.edge.protocol.SharedFrame;
 import io.peerlink.server.raft.LinearizableReads;
 import io.peerlink.statemachine.Effect;
 import io.peerlink.statemachine.Outcome;
@@ -26,7 +28,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reports presence, typing, changes and a peer's own activity to watching sessions. Each router keeps this state in memory, and none of it enters the
+ * Reports presence, typing, changes, the messages of channels and a peer's own activity to watching sessions. Each router keeps this state in memory, and none of it enters the
  * log. Thread-safe. Only the methods with a {@link StateView} parameter read the state on the calling thread.
  */
 public final class Signals {
@@ -51,6 +53,7 @@ public final class Signals {
     private final Set<Watcher> behind = ConcurrentHashMap.newKeySet();
 
     private final ChangeSignals changes = new ChangeSignals();
+    private final ChannelWatches channels;
     private final AtomicBoolean publishing = new AtomicBoolean();
     private volatile Optional<SignalExchange> exchange = Optional.empty();
 
@@ -63,6 +66,19 @@ public final class Signals {
         this.reads = reads;
         this.executor = executor;
         this.clockMs = clockMs;
+        this.channels = new ChannelWatches(reads, executor, new ChannelWatches.Streams() {
+            @Override
+            public void offer(Watcher watcher, SharedFrame frame) {
+                if (!behind.contains(watcher)) {
+                    Signals.this.offer(watcher, frame);
+                }
+            }
+
+            @Override
+            public void markBehind(Watcher watcher) {
+                Signals.this.markBehind(watcher);
+            }
+        });
     }
 
     ClusterPresence presenceTables() {
@@ -132,11 +148,12 @@ public final class Signals {
         if (watcher.closed) {
             remove(watcher);
         }
-        return CompletableFuture.runAsync(() -> catchUp(watcher), executor);
+        return channels.watch(watcher, selection.getChannelsList()).thenRunAsync(() -> catchUp(watcher), executor);
     }
 
     public void close(Watcher watcher) {
         watcher.closed = true;
+        channels.close(watcher);
         remove(watcher);
     }
 
@@ -196,7 +213,10 @@ public final class Signals {
     /** Records an entry's changes for the next sweep. Does not block. */
     public void onApplied(List<Effect> effects) {
         if (!byOwner.isEmpty()) {
-            effects.forEach(effect -> changes.add(effect, this::watchesChanges));
+            for (Effect effect : effects) {
+                changes.add(effect, this::watchesChanges);
+                channels.onApplied(effect);
+            }
         }
     }
 
@@ -213,6 +233,7 @@ public final class Signals {
         long nowMs = clockMs.getAsLong();
         presence.local.expire(nowMs).forEach(this::localPresenceChanged);
         presence.remote.expire(nowMs).forEach(this::presenceChanged);
+        channels.sweep();
         if (!byOwner.isEmpty() && publishing.compareAndSet(false, true)) {
             try {
                 executor.execute(this::publish);
@@ -233,10 +254,7 @@ public final class Signals {
                 changing.remove(peer);
                 changed.add(peer);
             }
-            boolean complete = changes.publish(
-                    reads,
-                    this::watchesChanges,
-                    (peer, signal) -> watchersOfChanges(peer).forEach(watcher -> offer(watcher, signal)));
+            boolean complete = changes.publish(reads, byOwner.keySet(), this::watchesChanges, this::offerChange);
             if (!complete) {
                 byOwner.keySet().stream().flatMap(this::watchersOfChanges).forEach(this::markBehind);
             }
@@ -250,7 +268,20 @@ public final class Signals {
         }
     }
 
+    /** A session that gets a channel's messages needs no signal about them. */
+    private void offerChange(String peer, SharedFrame frame) {
+        ChangedConversation changed = frame.frame().getSignal().getChanged();
+        watchersOfChanges(peer)
+                .filter(watcher ->
+                        changed.getLastSequence() == 0 || !watcher.channels.contains(changed.getConversation()))
+                .forEach(watcher -> offer(watcher, frame));
+    }
+
     private boolean offer(Watcher watcher, Signal signal) {
+        return offer(watcher, Watcher.frame(signal));
+    }
+
+    private boolean offer(Watcher watcher, SharedFrame signal) {
         if (watcher.offer(signal)) {
             return true;
         }

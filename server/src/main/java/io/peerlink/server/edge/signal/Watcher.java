@@ -1,10 +1,13 @@
 package io.peerlink.server.edge.signal;
 
 import io.peerlink.protocol.v1.Presence;
+import io.peerlink.protocol.v1.RouterFrame;
 import io.peerlink.protocol.v1.Signal;
 import io.peerlink.protocol.v1.Watch;
 import io.peerlink.protocol.v1.Watching;
+import io.peerlink.server.edge.protocol.SharedFrame;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -21,18 +24,25 @@ public final class Watcher {
 
     private final String peer;
     private final BooleanSupplier writable;
-    private final Consumer<Signal> stream;
+    private final Consumer<SharedFrame> stream;
 
     /** The last presence written for each watched peer, so that a hidden peer's changes do not show as repeats. */
     final Map<String, Presence> reported = new ConcurrentHashMap<>();
 
+    /** The channels whose messages it gets. Only {@link ChannelWatches} changes it. */
+    final Set<String> channels = ConcurrentHashMap.newKeySet();
+
     volatile Watch selection = Watch.getDefaultInstance();
     volatile boolean closed;
 
-    public Watcher(String peer, BooleanSupplier writable, Consumer<Signal> stream) {
+    public Watcher(String peer, BooleanSupplier writable, Consumer<SharedFrame> stream) {
         this.peer = peer;
         this.writable = writable;
         this.stream = stream;
+    }
+
+    static SharedFrame frame(Signal signal) {
+        return new SharedFrame(RouterFrame.newBuilder().setSignal(signal).build());
     }
 
     String peer() {
@@ -40,7 +50,7 @@ public final class Watcher {
     }
 
     /** Returns false if the signal was dropped. */
-    boolean offer(Signal signal) {
+    boolean offer(SharedFrame signal) {
         if (!writable.getAsBoolean()) {
 
             return false;

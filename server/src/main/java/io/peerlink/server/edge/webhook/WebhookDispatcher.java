@@ -114,12 +114,14 @@ public final class WebhookDispatcher implements AutoCloseable {
             if (effect instanceof Effect.WebhookChanged changed) {
                 execute(() -> refresh(changed.owner()));
             } else if (effect instanceof Effect.InboxAppended appended && !webhooks.isEmpty()) {
-                inboxGrew(appended.peer());
+                examine(appended.peer());
+            } else if (effect instanceof Effect.Mentioned mentioned && !webhooks.isEmpty()) {
+                examine(mentioned.peer());
             }
         }
     }
 
-    private void inboxGrew(String peer) {
+    private void examine(String peer) {
         if (webhooks.containsKey(peer) && woken.add(peer)) {
             execute(() -> wake(peer));
         }

@@ -11,6 +11,7 @@ import io.peerlink.log.v1.PeerRequest;
 import io.peerlink.log.v1.RegisterPeer;
 import io.peerlink.log.v1.Request;
 import io.peerlink.log.v1.SetBlocked;
+import io.peerlink.protocol.v1.Signal;
 import io.peerlink.protocol.v1.Typing;
 import io.peerlink.protocol.v1.Watch;
 import io.peerlink.server.raft.LinearizableReads;
@@ -33,13 +34,13 @@ final class SignalsTest {
     private final StateMachine machine;
     private final Signals signals;
     private final List<String> received = new ArrayList<>();
-    private final Watcher ben = new Watcher(
-            "ben",
-            () -> this.writable,
-            signal -> received.add(
-                    signal.hasPresence()
-                            ? signal.getPresence().getState().name()
-                            : signal.getKindCase().name()));
+    private final Watcher ben = new Watcher("ben", () -> this.writable, shared -> {
+        Signal signal = shared.frame().getSignal();
+        received.add(
+                signal.hasPresence()
+                        ? signal.getPresence().getState().name()
+                        : signal.getKindCase().name());
+    });
     private boolean writable = true;
     private long clockMs = 1_000;
     private long index;

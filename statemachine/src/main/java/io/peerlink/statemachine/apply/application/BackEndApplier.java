@@ -1,7 +1,9 @@
 package io.peerlink.statemachine.apply.application;
 
 import io.peerlink.log.v1.BackEndCommand;
+import io.peerlink.log.v1.CreateGroup;
 import io.peerlink.log.v1.GrantBackEnd;
+import io.peerlink.state.v1.GroupRecord;
 import io.peerlink.state.v1.MemberRecord;
 import io.peerlink.state.v1.NameKind;
 import io.peerlink.state.v1.PeerRecord;
@@ -89,11 +91,19 @@ public final class BackEndApplier {
             return new Outcome.Refused(Rejection.RATE_LIMITED);
         }
         boolean exists = state.nameKind(group) == NameKind.GROUP && manages(issuer, group);
-        Rejection refusal =
-                exists ? null : new CreateGroupApplier(state).createManaged(issuer, backEnd, command.getGroup());
+        Rejection refusal = exists
+                ? kindRefusal(command.getGroup())
+                : new CreateGroupApplier(state).createManaged(issuer, backEnd, command.getGroup());
         return refusal != null
                 ? new Outcome.Refused(refusal)
                 : new Outcome.GroupPut(!exists, add(backEnd, issuer, command.getMembers(), null));
+    }
+
+    /** The caller relies on the kind, which no later request can change. */
+    private @Nullable Rejection kindRefusal(CreateGroup wanted) {
+        GroupRecord group = Groups.findOrEmpty(state.transaction(), wanted.getGroup());
+        boolean differs = (wanted.getChannel() && !group.getChannel()) || (wanted.getPair() && !group.getPair());
+        return differs && state.entry().reached(Formats.VERSION_0_7) ? Rejection.OTHER_KIND_OF_GROUP : null;
     }
 
     private boolean manages(String issuer, String group) {

@@ -15,6 +15,7 @@ import io.peerlink.statemachine.state.Entitlements;
 import io.peerlink.statemachine.state.EntryState;
 import io.peerlink.statemachine.state.GroupVisibility;
 import io.peerlink.statemachine.state.Interval;
+import io.peerlink.statemachine.state.Pairs;
 import io.peerlink.statemachine.state.Revisions;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -106,6 +107,11 @@ public final class ChangeGroupApplier {
         if (state.nameKind(group) != NameKind.GROUP) {
             return Rejection.NOT_A_GROUP;
         }
+        if (request.getUpdate().hasSharedHistory()
+                && !request.getUpdate().getSharedHistory()
+                && state.groups().isChannel(group)) {
+            return Rejection.CHANNEL_SHARES_HISTORY;
+        }
         state.groups()
                 .update(group, request.getUpdate(), state.messages().of(group).lastSequence());
         return null;
@@ -135,6 +141,9 @@ public final class ChangeGroupApplier {
             return null;
         }
         GroupRecord record = state.groups().find(group);
+        if (record != null && Pairs.excludes(record, peer)) {
+            return Rejection.PAIR_FULL;
+        }
         if ((record != null && reaches(state.groups().invited(record), limits.getInvitedMax()))
                 || isInvitationLimitReached(invitee, peer, caller, limits.getInvitationsMax())) {
             return Rejection.TOO_MANY_INVITED;
@@ -277,7 +286,9 @@ public final class ChangeGroupApplier {
         long last = state.messages().of(group).lastSequence();
         if (state.groups().deleteHistory(group, last) && last > 0) {
             new Revisions(state, group).erased(new Interval(1, last));
-            state.taskQueue().put(new DueTask(DueTask.Type.HISTORY_DELETION, state.clockMs(), group, 1, last, ""));
+            if (!state.groups().isChannel(group)) {
+                state.taskQueue().put(new DueTask(DueTask.Type.HISTORY_DELETION, state.clockMs(), group, 1, last, ""));
+            }
         }
     }
 

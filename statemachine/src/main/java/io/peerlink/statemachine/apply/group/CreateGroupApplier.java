@@ -46,11 +46,16 @@ public final class CreateGroupApplier {
     }
 
     private void applySettings(CreateGroup request) {
+        boolean hasKind =
+                (request.getChannel() || request.getPair()) && state.entry().reached(Formats.VERSION_0_7);
+        if (hasKind) {
+            state.groups().setKind(request.getGroup(), request.getChannel(), request.getPair());
+        }
         state.groups()
                 .update(
                         request.getGroup(),
                         ChangeGroup.Update.newBuilder()
-                                .setSharedHistory(request.getSharedHistory())
+                                .setSharedHistory(request.getSharedHistory() || (hasKind && request.getChannel()))
                                 .setAnnouncements(request.getAnnouncements())
                                 .setTitle(request.getTitle())
                                 .setRetentionMs(request.getRetentionMs())

@@ -2,11 +2,14 @@ package io.peerlink.statemachine.apply.group;
 
 import io.peerlink.log.v1.JoinGroup;
 import io.peerlink.state.v1.GroupRecord;
+import io.peerlink.state.v1.NameKind;
 import io.peerlink.state.v1.Role;
 import io.peerlink.statemachine.Formats;
 import io.peerlink.statemachine.Outcome.RequestResult;
 import io.peerlink.statemachine.Rejection;
 import io.peerlink.statemachine.state.EntryState;
+import io.peerlink.statemachine.state.Groups;
+import io.peerlink.statemachine.state.Pairs;
 import org.jspecify.annotations.Nullable;
 
 /** Adds a peer to a group. The new member does not receive messages that were sent before it joined. */
@@ -21,7 +24,8 @@ public final class JoinGroupApplier {
         String group = request.getGroup();
         if (request.getNeedsInvitation()
                 && !state.peers().isInvited(peer, group)
-                && state.groups().member(group, peer) == null) {
+                && state.groups().member(group, peer) == null
+                && !isOpenTo(peer, group)) {
             return new RequestResult.Refused(Rejection.INVITATION_NEEDED);
         }
         return switch (state.nameKindFor(peer, group)) {
@@ -53,6 +57,12 @@ public final class JoinGroupApplier {
             }
             case UNRECOGNIZED -> throw new IllegalStateException("name " + group + " of unknown kind");
         };
+    }
+
+    private boolean isOpenTo(String peer, String group) {
+        return state.entry().reached(Formats.VERSION_0_7)
+                && state.nameKind(group) == NameKind.GROUP
+                && state.userRules().mayJoinUninvited(peer, Groups.findOrEmpty(state.transaction(), group));
     }
 
     /**
@@ -87,14 +97,19 @@ public final class JoinGroupApplier {
         if (state.groups().isBanned(group, peer)) {
             return Rejection.BANNED;
         }
-        GroupRecord record = state.groups().find(group);
-        if (record != null && record.getPrivate() && !invited) {
+        GroupRecord record = Groups.findOrEmpty(state.transaction(), group);
+        if (record.getPrivate() && !invited) {
             return Rejection.NOT_INVITED;
         }
-        if (state.groups().hasReachedMemberLimit(group, request.getMembersMax())) {
-            return Rejection.GROUP_FULL;
+        if (Pairs.excludes(record, peer)) {
+            return Rejection.PAIR_FULL;
         }
-        if (record != null && !record.getManagedBy().isEmpty()) {
+        if (state.groups()
+                .hasReachedMemberLimit(
+                        group, record.getChannel() ? request.getChannelMembersMax() : request.getMembersMax())) {
+            return record.getChannel() ? Rejection.CHANNEL_FULL : Rejection.GROUP_FULL;
+        }
+        if (!record.getManagedBy().isEmpty() && !record.getChannel()) {
             return state.groups().managed().hasReachedLimit(peer, request.getManagedMembershipsMax())
                     ? Rejection.TOO_MANY_MANAGED_GROUPS
                     : null;

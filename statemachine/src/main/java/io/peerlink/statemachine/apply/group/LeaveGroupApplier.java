@@ -92,6 +92,9 @@ public final class LeaveGroupApplier {
         if (member.getRole() == Role.ROLE_READER) {
             state.groups().rememberReader(group, peer);
         }
+        if (state.groups().isChannel(group)) {
+            return;
+        }
         OpenInbox inbox = state.inboxes().of(peer);
         state.inboxes().seal(inbox);
         // Scan the inbox only where it can hold messages from this group. It may be long, and a peer can join and leave

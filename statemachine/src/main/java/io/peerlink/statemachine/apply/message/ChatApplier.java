@@ -324,7 +324,9 @@ public final class ChatApplier {
             return Callers.directRefusal(state, command.getConfinedIssuersList(), peer, other.get());
         }
         MemberRecord member = state.groups().rights(conversation, peer);
-        if (member == null || state.nameKind(conversation) == NameKind.DELETED_GROUP) {
+        if (member == null
+                || state.nameKind(conversation) == NameKind.DELETED_GROUP
+                || Callers.isBlockedInPair(state, conversation, peer)) {
             return Rejection.NOT_A_MEMBER;
         }
         boolean reactsToAnnouncement =
@@ -342,7 +344,9 @@ public final class ChatApplier {
             return new Outcome.Refused(Rejection.UNKNOWN_CONVERSATION);
         }
         if (untilMs > state.clockMs()) {
-            Mutes.put(state.transaction(), peer, conversation, untilMs);
+            boolean exceptMentions =
+                    command.getMuteExceptMentions() && state.entry().reached(Formats.VERSION_0_7);
+            Mutes.put(state.transaction(), peer, conversation, untilMs, exceptMentions);
         } else {
             Mutes.remove(state.transaction(), peer, conversation);
         }

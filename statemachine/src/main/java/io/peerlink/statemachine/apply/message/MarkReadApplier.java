@@ -8,6 +8,7 @@ import io.peerlink.statemachine.Outcome.RequestResult;
 import io.peerlink.statemachine.Rejection;
 import io.peerlink.statemachine.apply.shared.Receipts;
 import io.peerlink.statemachine.apply.shared.RowBudget;
+import io.peerlink.statemachine.state.ChannelMentions;
 import io.peerlink.statemachine.state.DueTask;
 import io.peerlink.statemachine.state.Entitlements;
 import io.peerlink.statemachine.state.EntryState;
@@ -16,6 +17,7 @@ import io.peerlink.statemachine.state.Marks;
 import io.peerlink.statemachine.state.OpenConversation;
 import io.peerlink.statemachine.state.UndeliveredRanges;
 import io.peerlink.statemachine.store.Transaction;
+import java.util.Objects;
 
 /** Advances a peer's read mark and sends read receipts to the senders of the newly read messages. */
 public final class MarkReadApplier {
@@ -44,6 +46,9 @@ public final class MarkReadApplier {
         if (unused || conversation.indexOf(0) >= 0 || !Entitlements.isParticipant(transaction, conversation, reader)) {
             return new RequestResult.Refused(Rejection.UNKNOWN_CONVERSATION);
         }
+        if (state.groups().isChannel(conversation)) {
+            return markInChannel(reader, conversation, request.getUpToSequence());
+        }
         long delivered = Marks.DELIVERED.watermark(transaction, conversation, reader);
         long upTo = request.getUpToSequence() == 0 ? delivered : request.getUpToSequence();
         if (Long.compareUnsigned(upTo, delivered) > 0) {
@@ -69,6 +74,23 @@ public final class MarkReadApplier {
             Marks.READ.raise(transaction, conversation, reader, new Marks.Step(upTo, state.clockMs()), oldest);
         }
         return new RequestResult.Done(conversation, state.clockMs(), Math.max(upTo, before));
+    }
+
+    /** A channel has no deliveries that limit the mark, and no receipts. Nobody asks when a message was read, so only the last step stays. */
+    private RequestResult markInChannel(String reader, String channel, long requested) {
+        Transaction transaction = state.transaction();
+        Interval membership = Objects.requireNonNull(Entitlements.latest(transaction, channel, reader, Interval.OPEN));
+        long last = Math.min(membership.last(), state.messages().of(channel).lastSequence());
+        if (Long.compareUnsigned(requested, last) > 0) {
+            return new RequestResult.Refused(Rejection.NOT_DELIVERED);
+        }
+        long upTo = requested == 0 ? last : requested;
+        long before = Marks.READ.watermark(transaction, channel, reader);
+        if (upTo > before) {
+            Marks.READ.raise(transaction, channel, reader, new Marks.Step(upTo, state.clockMs()), Interval.OPEN);
+            ChannelMentions.passed(transaction, reader, channel, upTo);
+        }
+        return new RequestResult.Done(channel, state.clockMs(), Math.max(upTo, before));
     }
 
     /** Returns true if the reader's mark may refer to this message although it was not delivered to the reader. */

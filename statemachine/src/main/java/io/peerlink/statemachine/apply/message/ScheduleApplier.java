@@ -44,7 +44,11 @@ public final class ScheduleApplier {
     public RequestResult add(String sender, ByteString token, SendMessage request, ByteString body) {
         NameKind kind = state.nameKind(request.getTo());
         Schedule schedule = request.getSchedule();
+        String conversation = kind == NameKind.PEER ? Conversations.direct(sender, request.getTo()) : request.getTo();
         Rejection refusal = sends.refusal(sender, request, kind);
+        if (refusal == null) {
+            refusal = sends.labelRefusal(sender, conversation, request);
+        }
         if (refusal == null) {
             refusal = quotaRefusal(sender, schedule);
         }
@@ -53,7 +57,6 @@ public final class ScheduleApplier {
         }
         long delayMs = Math.max(schedule.getDelayMs(), Math.max(0, schedule.getAtMs()) - state.clockMs());
         long dueAtMs = state.clockMs() + Math.max(0, Math.min(delayMs, DELAY_MS_MAX));
-        String conversation = kind == NameKind.PEER ? Conversations.direct(sender, request.getTo()) : request.getTo();
         boolean tracked = state.entry().reached(Formats.VERSION_0_4);
         long id = state.schedules()
                 .add(
@@ -71,10 +74,12 @@ public final class ScheduleApplier {
             state.schedules().listInQueue(sender, id);
         }
         GroupRecord group = kind == NameKind.GROUP ? state.groups().find(conversation) : null;
-        int recipients = group == null
-                ? 1
-                : group.getMemberCount() - (state.groups().member(conversation, sender) == null ? 0 : 1);
-        return new RequestResult.Scheduled(conversation, id, dueAtMs, recipients);
+        return new RequestResult.Scheduled(
+                conversation, id, dueAtMs, group == null ? 1 : recipients(group, conversation, sender));
+    }
+
+    private int recipients(GroupRecord group, String name, String sender) {
+        return group.getChannel() ? 0 : group.getMemberCount() - (state.groups().member(name, sender) == null ? 0 : 1);
     }
 
     private @Nullable Rejection quotaRefusal(String sender, Schedule limits) {
@@ -109,7 +114,7 @@ public final class ScheduleApplier {
 
     /** Returns false once this entry has reached its fan-out limit, which would fail a release to a group. A later tick continues. */
     public boolean mayRelease() {
-        return sends.fanOutRefusal() == null;
+        return sends.hasRoom();
     }
 
     /** Sends the message of a schedule that is due, under the permissions and limits that hold now. */
@@ -125,7 +130,7 @@ public final class ScheduleApplier {
         RequestResult result = send(sender, due.number(), schedule);
         if (result instanceof RequestResult.Sent sent) {
             ScheduleEndings.sent(state, sender, due.number(), schedule, sent.firstMessageSequence());
-            budget.charge(sent.recipients());
+            budget.charge(sent.recipients() + 2L * sent.labels().mentions().size());
         } else {
             ScheduleEndings.unsent(state, sender, due.number(), schedule, ((RequestResult.Refused) result).rejection());
         }

@@ -8,6 +8,7 @@ import io.peerlink.state.v1.ReplyRecord;
 import io.peerlink.state.v1.Role;
 import io.peerlink.statemachine.Conversations;
 import io.peerlink.statemachine.Formats;
+import io.peerlink.statemachine.Labels;
 import io.peerlink.statemachine.Outcome.RequestResult;
 import io.peerlink.statemachine.Rejection;
 import io.peerlink.statemachine.apply.queue.JobLifecycle;
@@ -29,7 +30,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Appends messages to their conversation, and adds a pointer to them to every recipient's inbox. */
+/** Appends messages to their conversation, and adds a pointer to them to every recipient's inbox. A channel has no recipients. */
 public final class SendMessageApplier {
     /**
      * The maximum number of inbox pointers that one entry may create for group messages. Pointers stay in memory until the entry is
@@ -41,6 +42,7 @@ public final class SendMessageApplier {
     private static final Members NO_MEMBERS = new Members(List.of(), List.of());
 
     private final EntryState state;
+    private final Labeler labeler;
     // Routes by sender and then by recipient name. Each is resolved once per entry.
     private final Map<String, Map<String, Route>> routes = new TreeMap<>();
     // Members by group, shared by all senders.
@@ -52,6 +54,7 @@ public final class SendMessageApplier {
 
     public SendMessageApplier(EntryState state) {
         this.state = state;
+        this.labeler = new Labeler(state);
     }
 
     /** The destination of one sender's messages to one name: a queue, or a list of inboxes. A group send skips the sender's inbox. */
@@ -61,7 +64,8 @@ public final class SendMessageApplier {
             OpenConversation conversation,
             List<OpenInbox> inboxes,
             @Nullable OpenQueue queue,
-            boolean hidesRecipients,
+            boolean withoutReceipts,
+            boolean channel,
             Kind kind) {
         enum Kind {
             DIRECT,
@@ -76,7 +80,7 @@ public final class SendMessageApplier {
         }
 
         int recipients() {
-            return inboxes.size() - (kind == Kind.DIRECT || kind == Kind.MANAGED_FROM_OUTSIDE ? 0 : 1);
+            return channel ? 0 : inboxes.size() - (kind == Kind.DIRECT || kind == Kind.MANAGED_FROM_OUTSIDE ? 0 : 1);
         }
     }
 
@@ -104,12 +108,19 @@ public final class SendMessageApplier {
             routes.computeIfAbsent(sender, any -> new TreeMap<>()).put(request.getTo(), route);
         }
         lastRoute = route;
+        if (route.channel() && request.getNeedsRecipients()) {
+            return new RequestResult.Refused(Rejection.NO_RECIPIENTS);
+        }
         Rejection uneditable = streamRefusal(route, request);
         if (uneditable != null) {
             return new RequestResult.Refused(uneditable);
         }
-        if (route.hidesRecipients()) {
-            // Receipts would name the members.
+        Labeler.Resolved labels = labeler.resolve(sender, route.conversation().conversation(), request);
+        Rejection mislabeled = labels.refusal();
+        if (mislabeled != null) {
+            return new RequestResult.Refused(mislabeled);
+        }
+        if (route.withoutReceipts()) {
             request = requested.toBuilder().setNoReceipts(true).build();
         }
         boolean direct = route.isDirect();
@@ -130,7 +141,8 @@ public final class SendMessageApplier {
         Accounting accounting =
                 admission == null ? Accounting.GROUP : admission.isCharged() ? Accounting.CHARGED : Accounting.DIRECT;
         OpenConversation conversation = route.conversation();
-        long sequence = conversation.append(sender, request, bodies);
+        long sequence = conversation.append(sender, request, bodies, labels.labels());
+        labeler.index(sender, conversation.conversation(), sequence, labels);
         long bytes = bytes(bodies) + request.getMetadata().size();
         for (OpenInbox recipient : route.inboxes()) {
             boolean isAddressed = direct || !recipient.peer().equals(sender);
@@ -152,14 +164,22 @@ public final class SendMessageApplier {
         if (direct) {
             indexReply(route, request, sequence, bodies.size());
         } else if (route.kind() != Route.Kind.GROUP) {
-            state.groups().managed().gotMessage(conversation, route.inboxes());
+            if (!route.channel()) {
+                state.groups().managed().gotMessage(conversation, route.inboxes());
+            }
             state.feed().messagesChanged(route.to());
         }
         if (route.kind() == Route.Kind.MANAGED_FROM_OUTSIDE) {
             FormerMembers.addSender(
                     state.transaction(), route.to(), sender, new Interval(sequence, conversation.lastSequence()));
         }
-        return new RequestResult.Sent(conversation.conversation(), sequence, state.clockMs(), route.recipients());
+        return new RequestResult.Sent(
+                conversation.conversation(),
+                sequence,
+                state.clockMs(),
+                route.recipients(),
+                false,
+                Labels.of(labels.labels()).forSender());
     }
 
     /** Refuses the first chunk of a stream if no edit could follow, because a recipient would act on that part. */
@@ -176,7 +196,17 @@ public final class SendMessageApplier {
         return state.userRules().mayEdit(route.sender(), state.clockMs()) ? null : Rejection.EDIT_WINDOW_CLOSED;
     }
 
-    @Nullable Rejection fanOutRefusal() {
+    /** Returns true if this entry has room for any send, whatever its recipients and labels. */
+    boolean hasRoom() {
+        return fanOutRefusal() == null && !labeler.isExhausted();
+    }
+
+    /** Returns why the thread or the mentions prevent a send now, or null. */
+    @Nullable Rejection labelRefusal(String sender, String conversation, SendMessage request) {
+        return labeler.resolve(sender, conversation, request).refusal();
+    }
+
+    private @Nullable Rejection fanOutRefusal() {
         return pointers >= POINTERS_MAX ? Rejection.FANOUT_LIMITED : null;
     }
 
@@ -189,7 +219,7 @@ public final class SendMessageApplier {
             return new RequestResult.Refused(Rejection.QUEUE_BYTES_FULL);
         }
         route.conversation().holdsJobs();
-        long first = route.conversation().append(route.sender(), request, bodies);
+        long first = route.conversation().append(route.sender(), request, bodies, null);
         // A lease returns the metadata once for each range of jobs, so it counts for each job.
         long bytes =
                 bytes(bodies) + (long) bodies.size() * request.getMetadata().size();
@@ -218,6 +248,9 @@ public final class SendMessageApplier {
 
     /** Returns the number of leading messages that get the same admission decision. Each such part is applied separately. */
     public int countWithSameResult(String sender, SendMessage request, List<ByteString> bodies) {
+        if (labeler.concerns(request)) {
+            return 1;
+        }
         boolean limited = bodies.size() > 1
                 && (request.getInboxMax() != 0 || request.getInboxBytesMax() != 0)
                 && state.entry().reached(Formats.QUEUES_AND_CHAT)
@@ -248,6 +281,9 @@ public final class SendMessageApplier {
                 MemberRecord member = state.groups().rights(to, sender);
                 if (member == null) {
                     yield state.nameKindFor(sender, to) == kind ? Rejection.NOT_A_MEMBER : Rejection.UNKNOWN_NAME;
+                }
+                if (Callers.isBlockedInPair(state, to, sender)) {
+                    yield Rejection.NOT_A_MEMBER;
                 }
                 yield member.getRole() == Role.ROLE_READER ? Rejection.READ_ONLY : null;
             }
@@ -321,16 +357,9 @@ public final class SendMessageApplier {
                         List.of(state.inboxes().of(to)),
                         null,
                         false,
+                        false,
                         Route.Kind.DIRECT);
-            case GROUP ->
-                new Route(
-                        sender,
-                        to,
-                        state.messages().of(to),
-                        inboxesOfMembers(to),
-                        null,
-                        GroupVisibility.hidesMembers(state.transaction(), to, sender),
-                        kindOfGroup(sender, to));
+            case GROUP -> groupRoute(sender, to);
             case QUEUE ->
                 new Route(
                         sender,
@@ -339,10 +368,30 @@ public final class SendMessageApplier {
                         List.of(),
                         state.queues().of(to),
                         false,
+                        false,
                         Route.Kind.GROUP);
             case NAME_KIND_UNSPECIFIED, DELETED_GROUP, UNRECOGNIZED ->
                 throw new IllegalStateException("no route to " + to);
         };
+    }
+
+    private Route groupRoute(String sender, String group) {
+        OpenConversation conversation = state.messages().of(group);
+        if (state.groups().isChannel(group)) {
+            conversation.holdsChannel();
+            return new Route(sender, group, conversation, List.of(), null, true, true, kindOfGroup(sender, group));
+        }
+        // Receipts would name the hidden members.
+        boolean withoutReceipts = GroupVisibility.hidesMembers(state.transaction(), group, sender);
+        return new Route(
+                sender,
+                group,
+                conversation,
+                inboxesOfMembers(group),
+                null,
+                withoutReceipts,
+                false,
+                kindOfGroup(sender, group));
     }
 
     private Route.Kind kindOfGroup(String sender, String group) {

@@ -1,6 +1,7 @@
 package io.peerlink.statemachine.apply.retention;
 
 import io.peerlink.log.v1.ConversationTrim;
+import io.peerlink.log.v1.LabelTrim;
 import io.peerlink.log.v1.PeerTrim;
 import io.peerlink.log.v1.TenureTrim;
 import io.peerlink.log.v1.Trim;
@@ -14,6 +15,7 @@ import io.peerlink.statemachine.state.EntryState;
 import io.peerlink.statemachine.state.FinalStates;
 import io.peerlink.statemachine.state.Floors;
 import io.peerlink.statemachine.state.Interval;
+import io.peerlink.statemachine.state.LabelIndex;
 import io.peerlink.statemachine.state.Revisions;
 import io.peerlink.statemachine.state.Tables;
 import io.peerlink.statemachine.store.KeyCodec;
@@ -59,6 +61,7 @@ public final class TrimApplier {
         delete(Tables.MESSAGES, prefix, trim.getRunsList());
         delete(Tables.JOBS, prefix, trim.getJobsList());
         trim.getPeersList().forEach(peer -> prune(conversation, peer));
+        trim.getLabelsList().forEach(label -> unindex(trim, label));
         if (state.entry().reached(Formats.VERSION_0_5)) {
             FinalStates.add(state, conversation, trim.getFinalStatesList());
             if (!Conversations.isDirect(conversation) && state.nameKind(conversation) == NameKind.DELETED_GROUP) {
@@ -74,6 +77,15 @@ public final class TrimApplier {
                     .trimmed(
                             new Interval(trim.getRuns(0), trim.getFloor().getCheckedBelow() - 1),
                             lastRun > trim.getFloor().getFirstSequence());
+        }
+    }
+
+    private void unindex(ConversationTrim trim, LabelTrim label) {
+        String conversation = trim.getConversation();
+        delete(Tables.LABELS, KeyCodec.prefix(conversation, label.getLabel()), label.getSequencesList());
+        long root = LabelIndex.rootOf(label.getLabel()).orElse(0);
+        if (root >= trim.getFloor().getFirstSequence()) {
+            new Revisions(state, conversation).repliesTrimmed(root, label.getSequencesCount());
         }
     }
 

@@ -6,6 +6,9 @@ import io.peerlink.state.v1.PeerRecord;
 import io.peerlink.statemachine.Formats;
 import io.peerlink.statemachine.Rejection;
 import io.peerlink.statemachine.state.EntryState;
+import io.peerlink.statemachine.state.GroupVisibility;
+import io.peerlink.statemachine.state.Groups;
+import io.peerlink.statemachine.state.Pairs;
 import io.peerlink.statemachine.state.Peers;
 import io.peerlink.statemachine.state.SessionLedger;
 import java.util.List;
@@ -85,6 +88,14 @@ public final class Callers {
                         && Peers.isConfined(state.transaction(), confinedIssuers, sender, to)
                 ? Rejection.CONFINED
                 : null;
+    }
+
+    /** Returns true if the group is a room for two whose other user blocks the sender. The back end can always write. */
+    public static boolean isBlockedInPair(EntryState state, String group, String sender) {
+        return Pairs.other(Groups.findOrEmpty(state.transaction(), group), sender)
+                .filter(other -> state.peers().isBlocked(other, sender)
+                        && !GroupVisibility.manages(state.transaction(), group, sender))
+                .isPresent();
     }
 
     private static boolean isOtherSubject(PeerRecord peer, JwtGrant jwt) {

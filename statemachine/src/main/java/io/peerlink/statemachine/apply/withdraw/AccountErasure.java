@@ -32,6 +32,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 
 /** The steps of an erasure that concern the peer's own rows. Each method takes one step, and returns true once nothing is left. */
 final class AccountErasure {
@@ -197,15 +198,20 @@ final class AccountErasure {
 
     /** Returns the longest-standing member of the highest role that is not erased itself. */
     private Optional<Heir> heir(String group) {
-        List<String> members = state.groups().members(group);
-        budget.charge(members.size());
-        return members.stream()
-                .map(name ->
-                        new Heir(name, Objects.requireNonNull(state.groups().member(group, name))))
-                .sorted(Comparator.comparingInt(Heir::rank)
-                        .thenComparingLong(heir -> heir.member().getSinceMs()))
-                .filter(heir -> state.peers().findActive(heir.peer()) != null)
-                .findFirst();
+        Comparator<Heir> order = Comparator.comparingInt(Heir::rank)
+                .thenComparingLong(heir -> heir.member().getSinceMs());
+        AtomicReference<Optional<Heir>> best = new AtomicReference<>(Optional.empty());
+        byte[] members = KeyCodec.prefix(group);
+        state.transaction().scan(Tables.MEMBERS, members, KeyCodec.endOf(members), row -> {
+            Heir heir = new Heir(KeyCodec.nameAt(row.key(), members.length), row.value());
+            if (best.get().filter(other -> order.compare(other, heir) <= 0).isEmpty()
+                    && state.peers().findActive(heir.peer()) != null) {
+                best.set(Optional.of(heir));
+            }
+            budget.charge(1);
+            return true;
+        });
+        return best.get();
     }
 
     /** Fails the next pending messages in the inbox, and moves the cursor past them. */

@@ -114,6 +114,7 @@ public final class ErasureApplier {
             case ERASING_REASONS -> reasons.erase();
             case ERASING_IDEMPOTENCY_KEYS -> account.deleteIdempotencyKeys(erasure);
             case ERASING_REACTIONS -> account.removeReactions(erasure);
+            case ERASING_MENTIONS -> MentionErasure.step(state, peer, erasure, budget);
             case ERASING_DONE, UNRECOGNIZED ->
                 throw new IllegalStateException("no step left in the erasure of " + peer);
         };
@@ -123,6 +124,7 @@ public final class ErasureApplier {
                     .clearConversation()
                     .clearSequence()
                     .clearRetracted()
+                    .clearRetractions()
                     .clearListFrom();
             if (erasure.getPhase() == ErasurePhase.ERASING_REASONS) {
                 // Confirmed rows can stay in the peer's own inbox.
@@ -165,7 +167,9 @@ public final class ErasureApplier {
             case LOCATING_REASONS -> ErasurePhase.ERASING_REASONS;
             case ERASING_REASONS -> ErasurePhase.ERASING_IDEMPOTENCY_KEYS;
             case ERASING_IDEMPOTENCY_KEYS -> ErasurePhase.ERASING_REACTIONS;
-            case ERASING_REACTIONS, ERASING_DONE, UNRECOGNIZED -> ErasurePhase.ERASING_DONE;
+            case ERASING_REACTIONS ->
+                state.entry().reached(Formats.VERSION_0_7) ? ErasurePhase.ERASING_MENTIONS : ErasurePhase.ERASING_DONE;
+            case ERASING_MENTIONS, ERASING_DONE, UNRECOGNIZED -> ErasurePhase.ERASING_DONE;
         };
     }
 

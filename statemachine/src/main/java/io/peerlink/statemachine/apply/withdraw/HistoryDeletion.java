@@ -34,7 +34,7 @@ public final class HistoryDeletion {
 
     public void resume(DueTask due) {
         String group = due.name();
-        int members = Participants.page(state.transaction(), group, "", ENDINGS_PER_STEP)
+        int members = Participants.recipients(state.transaction(), group, "", ENDINGS_PER_STEP)
                 .list()
                 .size();
         budget.charge(members);

@@ -10,6 +10,7 @@ import io.peerlink.statemachine.state.EntryState;
 import io.peerlink.statemachine.state.FailureReasons;
 import io.peerlink.statemachine.state.FormerMembers;
 import io.peerlink.statemachine.state.Interval;
+import io.peerlink.statemachine.state.LabelIndex;
 import io.peerlink.statemachine.state.Messages;
 import io.peerlink.statemachine.state.Participants;
 import io.peerlink.statemachine.state.Revisions;
@@ -18,6 +19,7 @@ import io.peerlink.statemachine.state.Tables;
 import io.peerlink.statemachine.store.KeyCodec;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.LongStream;
 
 /** The steps of an erasure that concern conversations. Each method takes one step, and returns true once nothing is left. */
 final class MessageErasure {
@@ -27,6 +29,13 @@ final class MessageErasure {
     private static final int GROUPS_PER_STEP = 50;
     /** Limits the product of message ranges and members in one step. A step always takes at least one range. */
     private static final int ENDINGS_PER_STEP = 1_000;
+    /** A step ends with the run at which its runs have this many rows in the index of labels. */
+    private static final int LABELS_PER_STEP = 1_000;
+    /** An erasure lists this many retractions in a group as changes. Beyond that, reloading is cheaper for the readers. */
+    private static final int LISTED_MAX = 1_000;
+
+    private static final int LISTED_RANGES_PER_STEP = 200;
+    private static final int ROWS_PER_CHANGE = 4;
 
     private final EntryState state;
     private final String peer;
@@ -86,9 +95,13 @@ final class MessageErasure {
         Withdrawals withdrawals = new Withdrawals(state, conversation, peer);
         Window window = cancelNext(
                 withdrawals, conversation, all.clip(erasure.getSequence(), Interval.OPEN), Integer.MAX_VALUE);
-        window.runs()
-                .forEach(run ->
-                        state.transaction().delete(Tables.MESSAGES, KeyCodec.numbered(conversation, run.first())));
+        for (Run run : window.runs()) {
+            state.transaction().delete(Tables.MESSAGES, KeyCodec.numbered(conversation, run.first()));
+            run.stored()
+                    .indexRows()
+                    .forEach(row -> LabelIndex.remove(
+                            state.transaction(), conversation, row.label(), run.first() + row.offset()));
+        }
         recordChange(conversation, window);
         if (advance(withdrawals, window, all)) {
             state.messages().of(conversation).unlist(state.transaction());
@@ -136,7 +149,10 @@ final class MessageErasure {
 
     private void begin(String group) {
         Interval trimmed = writable(group).clip(1, state.messages().floor(group) - 1);
-        erasure.setConversation(group).setSequence(1).setRetracted(!trimmed.isEmpty());
+        erasure.setConversation(group)
+                .setSequence(1)
+                .setRetracted(!trimmed.isEmpty())
+                .clearRetractions();
         FailureReasons.addLocation(state, peer, group);
         budget.charge(3);
     }
@@ -181,13 +197,17 @@ final class MessageErasure {
                     });
         }
         // Former members count too, because those of a deleted group still have pending messages.
-        int members = Participants.page(state.transaction(), group, "", ENDINGS_PER_STEP)
+        int members = Participants.recipients(state.transaction(), group, "", ENDINGS_PER_STEP)
                 .list()
                 .size();
         budget.charge(members);
         Withdrawals withdrawals = new Withdrawals(state, group, peer);
-        Window window =
-                cancelNext(withdrawals, group, membership[0], Math.max(1, ENDINGS_PER_STEP / Math.max(1, members)));
+        int partsMax = Math.max(1, ENDINGS_PER_STEP / Math.max(1, members));
+        Window window = cancelNext(
+                withdrawals,
+                group,
+                membership[0],
+                listsRetractions() ? Math.min(partsMax, LISTED_RANGES_PER_STEP) : partsMax);
         for (Run run : window.runs()) {
             if (!run.parts().isEmpty()) {
                 state.messages()
@@ -202,9 +222,32 @@ final class MessageErasure {
             }
         }
         if (!window.parts().isEmpty()) {
-            recordChange(group, window);
+            recordRetractions(group, window);
         }
         advance(withdrawals, window, all);
+    }
+
+    private boolean listsRetractions() {
+        return state.entry().reached(Formats.VERSION_0_7) && erasure.getRetractions() <= LISTED_MAX;
+    }
+
+    private void recordRetractions(String group, Window window) {
+        List<Interval> ranges =
+                window.parts().stream().map(Withdrawals.Part::range).toList();
+        long count = ranges.stream()
+                .mapToLong(range -> range.last() - range.first() + 1)
+                .sum();
+        if (listsRetractions()) {
+            erasure.setRetractions(erasure.getRetractions() + count);
+        }
+        if (listsRetractions()) {
+            Revisions revisions = new Revisions(state, group);
+            ranges.forEach(
+                    range -> LongStream.rangeClosed(range.first(), range.last()).forEach(revisions::retracted));
+            budget.charge(ROWS_PER_CHANGE * count);
+        } else {
+            recordChange(group, window);
+        }
     }
 
     private void recordChange(String conversation, Window window) {
@@ -221,6 +264,7 @@ final class MessageErasure {
         long[] next = {range.last() + 1};
         int[] partsLeft = {partsMax};
         long[] bytes = {0};
+        long[] labels = {0};
         Messages.walk(
                 state.transaction(),
                 conversation,
@@ -231,6 +275,9 @@ final class MessageErasure {
                     runs.add(run);
                     budget.chargeFor(row);
                     bytes[0] += run.stored().bytes();
+                    int indexRows = run.stored().indexRows().size();
+                    labels[0] += indexRows;
+                    budget.charge(indexRows);
                     for (StoredRun.Span span : run.stored().spans()) {
                         if (span.sender().equals(peer) && !span.retracted()) {
                             long spanFirst = first + span.offset();
@@ -243,7 +290,8 @@ final class MessageErasure {
                                             new Interval(spanFirst, spanFirst + span.count() - 1), span.noReceipts()));
                         }
                     }
-                    boolean full = runs.size() == RUNS_PER_STEP || bytes[0] >= BYTES_PER_STEP;
+                    boolean full =
+                            runs.size() == RUNS_PER_STEP || bytes[0] >= BYTES_PER_STEP || labels[0] >= LABELS_PER_STEP;
                     if (full) {
                         next[0] = first + run.stored().length();
                     }

@@ -22,7 +22,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** Notifies the peers that may hold copies of one sender's retracted messages in one conversation. Apply thread only. */
+/** Notifies the peers that may hold copies of one sender's retracted messages in one conversation. A channel writes no inbox entries, so its readers rely on the changes. Apply thread only. */
 final class RetractionNotices {
     private static final int PEERS_PER_PAGE = 200;
 
@@ -48,6 +48,9 @@ final class RetractionNotices {
      * @param workers for jobs, the workers that have leased them
      */
     void ofStored(Interval range, Set<String> workers) {
+        if (state.groups().isChannel(conversation)) {
+            return;
+        }
         boolean includesFormer = state.entry().reached(Formats.VERSION_0_4);
         SortedSet<String> peers = new TreeSet<>();
         if (Conversations.isDirect(conversation)) {
@@ -85,6 +88,9 @@ final class RetractionNotices {
      * @return the name after which to continue; empty at the end
      */
     Optional<String> ofErasure(Interval sent, String afterPeer) {
+        if (state.groups().isChannel(conversation)) {
+            return Optional.empty();
+        }
         List<String> peers = Stream.concat(names(Tables.MEMBERS, afterPeer), names(Tables.FORMER_MEMBERS, afterPeer))
                 .sorted()
                 .distinct()

@@ -12,7 +12,6 @@ import io.peerlink.statemachine.Conversations;
 import io.peerlink.statemachine.Outcome;
 import io.peerlink.statemachine.Rejection;
 import io.peerlink.statemachine.apply.shared.Callers;
-import io.peerlink.statemachine.state.Entitlements;
 import io.peerlink.statemachine.state.EntryState;
 import io.peerlink.statemachine.state.GroupVisibility;
 import io.peerlink.statemachine.state.Interval;
@@ -49,6 +48,9 @@ public final class WithdrawApplier {
         state.chargeScan(1 + run.bytes() / 1_024);
         long offset = command.getSequence() - row.lastNumber();
         refusal = offset < run.length() ? refusal(command, run.sender((int) offset)) : Rejection.UNKNOWN_MESSAGE;
+        if (refusal == null && !command.getRetract() && state.groups().isChannel(command.getConversation())) {
+            refusal = Rejection.NO_RECIPIENTS;
+        }
         if (refusal == null && isLateRetraction(command, run, (int) offset)) {
             refusal = Rejection.RETRACT_WINDOW_CLOSED;
         }
@@ -84,7 +86,7 @@ public final class WithdrawApplier {
         // A peer that cannot query the message must not learn that it exists.
         boolean isVisible = isJob
                 ? member != null
-                : Entitlements.isRecipient(state.transaction(), conversation, command.getSequence(), sender, caller);
+                : GroupVisibility.showsStatus(state.transaction(), conversation, command.getSequence(), sender, caller);
         return isVisible ? Rejection.NOT_THE_SENDER : Rejection.UNKNOWN_MESSAGE;
     }
 

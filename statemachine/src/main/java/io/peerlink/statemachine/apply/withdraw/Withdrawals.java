@@ -56,7 +56,8 @@ final class Withdrawals {
         int recipients = 0;
         String after = "";
         for (boolean more = true; more; ) {
-            Participants page = Participants.page(state.transaction(), conversation, after, PARTICIPANTS_PER_PAGE);
+            Participants page =
+                    Participants.recipients(state.transaction(), conversation, after, PARTICIPANTS_PER_PAGE);
             for (Participant participant : page.list()) {
                 if (Entitlements.receivesFrom(conversation, sender, participant.peer())) {
                     cancelFor(participant, parts);

@@ -2,6 +2,7 @@ package io.peerlink.server.edge.relay.session;
 
 import com.google.protobuf.ByteString;
 import io.peerlink.protocol.v1.RouterFrame;
+import io.peerlink.server.edge.protocol.SharedFrame;
 import io.peerlink.server.edge.session.SessionTransport;
 import java.net.SocketAddress;
 import java.util.concurrent.Executor;
@@ -28,6 +29,11 @@ final class FirstFrameRead implements SessionTransport {
     @Override
     public void write(RouterFrame frame) {
         transport.write(frame);
+    }
+
+    @Override
+    public void write(SharedFrame shared) {
+        transport.write(shared);
     }
 
     @Override

@@ -53,6 +53,11 @@ public final class SessionRelay implements ClientApi, RelayEndpoint.Sessions {
     }
 
     @Override
+    public int clusterFormat() {
+        return api.clusterFormat();
+    }
+
+    @Override
     public Served serve(Tunnel tunnel, Executor thread, Open open) {
         return new ServedSession(relay.edge(), tunnel, thread, open).start(relay.local(), open.getRequest());
     }

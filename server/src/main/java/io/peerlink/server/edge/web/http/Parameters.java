@@ -46,6 +46,14 @@ public final class Parameters {
         return text(name).map(value -> parseChoice(name, value, List.of(choices)));
     }
 
+    /** Splits a value at its commas. An absent or empty parameter gives an empty list. */
+    public List<String> list(String name) {
+        return text(name)
+                .filter(list -> !list.isEmpty())
+                .map(list -> List.of(list.split(",", -1)))
+                .orElse(List.of());
+    }
+
     public boolean flag(String name) {
         return oneOf(name, "true", "false").map(Boolean::parseBoolean).orElse(false);
     }

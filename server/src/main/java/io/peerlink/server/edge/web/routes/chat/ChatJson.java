@@ -38,7 +38,15 @@ final class ChatJson {
                 "muted",
                 summary.getMuted(),
                 "muted_until",
-                Json.time(summary.getMutedUntilMs()));
+                Json.time(summary.getMutedUntilMs()),
+                "muted_except",
+                Json.orNull(summary.getMutedExceptMentions() ? "mentions" : ""),
+                "unread_mentions",
+                summary.getUnreadMentions(),
+                "channel",
+                summary.getChannel(),
+                "paired_with",
+                Json.orNull(summary.getPairedWith()));
     }
 
     static JsonObject presence(Presence presence) {
@@ -48,10 +56,16 @@ final class ChatJson {
                 "last_seen", Json.time(presence.getLastSeenMs()));
     }
 
-    /** Returns the events for a signal: one per sent message, none for an unknown kind, and otherwise one. */
+    /** Returns the events for a signal: one per sent or posted message, none for an unknown kind, and otherwise one. */
     static List<JsonObject> events(Signal signal) {
         List<JsonObject> events = switch (signal.getKindCase()) {
             case SENT -> MessageJson.messages(signal.getSent());
+            case POSTED ->
+                signal.getPosted().getMessagesList().stream()
+                        .flatMap(run -> MessageJson.messages(run).stream())
+                        .toList();
+            case WATCH_ENDED ->
+                List.of(Json.object("conversation", signal.getWatchEnded().getConversation()));
             case READ ->
                 List.of(Json.object(
                         "conversation", signal.getRead().getConversation(),
@@ -63,7 +77,11 @@ final class ChatJson {
                         "stopped", signal.getTyping().getStopped()));
             case PRESENCE -> List.of(presence(signal.getPresence()));
             case CHANGED ->
-                List.of(Json.object("conversation", signal.getChanged().getConversation()));
+                List.of(Json.object(
+                        "conversation",
+                        signal.getChanged().getConversation(),
+                        "last",
+                        Json.ifNotZero(signal.getChanged().getLastSequence())));
             case GROUP_CHANGED ->
                 List.of(Json.object("conversation", signal.getGroupChanged().getConversation()));
             case MUTE_CHANGED ->

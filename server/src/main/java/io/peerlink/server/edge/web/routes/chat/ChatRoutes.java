@@ -10,6 +10,7 @@ import io.peerlink.protocol.v1.Watch;
 import io.peerlink.server.edge.api.Operations;
 import io.peerlink.server.edge.protocol.Names;
 import io.peerlink.server.edge.web.http.Exchange;
+import io.peerlink.server.edge.web.http.Parameters;
 import io.peerlink.server.edge.web.http.Problem;
 import io.peerlink.server.edge.web.http.Reply;
 import io.peerlink.server.edge.web.http.Route;
@@ -30,7 +31,7 @@ public final class ChatRoutes {
                 Route.of("GET /v1/conversations", ChatRoutes::conversations).withQuery("after", "limit"),
                 Route.of("POST /v1/conversations/{name}/typing", ChatRoutes::typing)
                         .withFields("stopped"),
-                Route.of("PUT /v1/conversations/{name}/mute", ChatRoutes::mute).withFields("until"),
+                Route.of("PUT /v1/conversations/{name}/mute", ChatRoutes::mute).withFields("until", "except"),
                 Route.of(
                         "DELETE /v1/conversations/{name}/mute",
                         exchange -> setMute(exchange, SetMuteRequest.newBuilder())),
@@ -38,7 +39,7 @@ public final class ChatRoutes {
                 Route.of("PUT /v1/me/presence/hidden", exchange -> hidePresence(exchange, true)),
                 Route.of("DELETE /v1/me/presence/hidden", exchange -> hidePresence(exchange, false)),
                 Route.of("GET /v1/signals", ChatRoutes::signals)
-                        .withQuery("presence", "ticket", "changes")
+                        .withQuery("presence", "ticket", "changes", "channels")
                         .withAccess(Route.Access.PUBLIC));
     }
 
@@ -58,7 +59,13 @@ public final class ChatRoutes {
         // A past time ends the mute. In the protocol, 0 means that the mute never ends.
         long untilMs =
                 exchange.fields().time("until").map(ms -> Math.max(1, ms)).orElse(0L);
-        return setMute(exchange, SetMuteRequest.newBuilder().setMuted(true).setUntilMs(untilMs));
+        boolean exceptMentions = exchange.fields()
+                .optionalText("except")
+                .map(text -> Parameters.parseChoice("except", text, List.of("mentions")))
+                .isPresent();
+        return setMute(
+                exchange,
+                SetMuteRequest.newBuilder().setMuted(true).setUntilMs(untilMs).setExceptMentions(exceptMentions));
     }
 
     private static CompletableFuture<Reply> setMute(Exchange exchange, SetMuteRequest.Builder request) {
@@ -95,17 +102,14 @@ public final class ChatRoutes {
                 .setTyping(true)
                 .setChanges(exchange.query().flag("changes"))
                 .addAllPresenceOf(names(exchange, "presence"))
+                .addAllChannels(names(exchange, "channels"))
                 .build();
         return CredentialChecks.authenticateStream(exchange)
                 .thenCompose(self -> exchange.stream(() -> SignalStream.open(exchange, self.getName(), watch)));
     }
 
     private static List<String> names(Exchange exchange, String parameter) {
-        List<String> names = exchange.query()
-                .text(parameter)
-                .filter(list -> !list.isEmpty())
-                .map(list -> List.of(list.split(",", -1)))
-                .orElse(List.of());
+        List<String> names = exchange.query().list(parameter);
         if (names.size() > PEERS_MAX
                 || names.stream().anyMatch(name -> Names.canonical(name).isEmpty())) {
             throw Problem.badRequest(

@@ -2,7 +2,6 @@ package io.peerlink.server.edge.web.routes.chat;
 
 import io.peerlink.protocol.v1.Error;
 import io.peerlink.protocol.v1.ErrorCode;
-import io.peerlink.protocol.v1.Signal;
 import io.peerlink.protocol.v1.Watch;
 import io.peerlink.server.edge.web.http.Exchange;
 import io.peerlink.server.edge.web.http.Problem;
@@ -12,7 +11,6 @@ import io.peerlink.server.edge.web.routes.common.EventWriter;
 import io.vertx.core.Future;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -59,7 +57,7 @@ final class SignalStream implements WatchSession.Observer {
     }
 
     @Override
-    public Future<Void> onSignal(Signal signal) {
+    public Future<Void> onSignal(String text) {
         giveUp = null;
         if (writer == null) {
             EventWriter events = new EventWriter(exchange, this::detach);
@@ -67,8 +65,7 @@ final class SignalStream implements WatchSession.Observer {
             reply.complete(Reply.STREAMING);
             exchange.connection().every(EventWriter.HEARTBEAT, () -> heartbeat(events));
         }
-        return writer.write(
-                ChatJson.events(signal).stream().map(EventWriter::event).collect(Collectors.joining()));
+        return writer.write(text);
     }
 
     /** Writes a comment unless the previous one is unsent, so that they cannot pile up for a client that does not read. */

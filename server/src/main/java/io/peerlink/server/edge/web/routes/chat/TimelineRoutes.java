@@ -1,6 +1,7 @@
 package io.peerlink.server.edge.web.routes.chat;
 
 import com.google.gson.JsonArray;
+import com.google.gson.JsonObject;
 import io.peerlink.protocol.v1.ClearReactionRequest;
 import io.peerlink.protocol.v1.EditMessageRequest;
 import io.peerlink.protocol.v1.GetHistoryRequest;
@@ -10,6 +11,7 @@ import io.peerlink.protocol.v1.SetReactionRequest;
 import io.peerlink.server.edge.api.Operations;
 import io.peerlink.server.edge.protocol.ErrorMapper;
 import io.peerlink.server.edge.web.http.Exchange;
+import io.peerlink.server.edge.web.http.Parameters;
 import io.peerlink.server.edge.web.http.Problem;
 import io.peerlink.server.edge.web.http.Reply;
 import io.peerlink.server.edge.web.http.Route;
@@ -31,7 +33,7 @@ public final class TimelineRoutes {
     public static List<Route> all() {
         return List.of(
                 Route.of("GET" + MESSAGES, TimelineRoutes::history)
-                        .withQuery("before", "after", "states", "limit", "idempotency_key"),
+                        .withQuery("before", "after", "states", "limit", "idempotency_key", "thread", "mentions"),
                 Route.of("GET" + MESSAGES + "/{n}", TimelineRoutes::message).withQuery("states"),
                 Route.of("PATCH" + MESSAGES + "/{n}", TimelineRoutes::edit)
                         .withQuery("version", "abort_stream")
@@ -56,9 +58,16 @@ public final class TimelineRoutes {
                 .setIdempotencyKey(exchange.query().text("idempotency_key").orElse(""))
                 .setPageSize(exchange.query().pageSize());
         exchange.query().position("after").ifPresent(request::setAfterSequence);
+        exchange.query().text("thread").map(TimelineRoutes::thread).ifPresent(request::setThread);
+        request.setMentionsMe(exchange.query().oneOf("mentions", "me").isPresent());
         return exchange.call(Operations.GET_HISTORY, request.build())
-                .thenApply(page ->
-                        page(page.getMessagesList(), page.getMore(), page.getRevision(), page.getTrimmedUpTo()));
+                .thenApply(page -> Reply.ok(Json.merge(
+                        page(page.getMessagesList(), page.getMore(), page.getRevision(), page.getTrimmedUpTo()),
+                        Json.object("next", Json.ifNotZero(page.getNextSequence())))));
+    }
+
+    private static long thread(String text) {
+        return text.equalsIgnoreCase("none") ? 0 : Parameters.parseNumber("thread, unless it is none,", text);
     }
 
     private static CompletableFuture<Reply> message(Exchange exchange) {
@@ -83,15 +92,15 @@ public final class TimelineRoutes {
                 .setPageSize(exchange.query().pageSize())
                 .build();
         return exchange.call(Operations.LIST_CHANGES, request)
-                .thenApply(page ->
-                        page(page.getMessagesList(), page.getMore(), page.getRevision(), page.getTrimmedUpTo()));
+                .thenApply(page -> Reply.ok(
+                        page(page.getMessagesList(), page.getMore(), page.getRevision(), page.getTrimmedUpTo())));
     }
 
-    private static Reply page(List<Messages> runs, boolean more, String revision, long trimmedUpTo) {
+    private static JsonObject page(List<Messages> runs, boolean more, String revision, long trimmedUpTo) {
         JsonArray messages = new JsonArray();
         runs.forEach(run -> MessageJson.messages(run).forEach(messages::add));
-        return Reply.ok(Json.object(
-                "messages", messages, "more", more, "revision", Json.orNull(revision), "trimmed_up_to", trimmedUpTo));
+        return Json.object(
+                "messages", messages, "more", more, "revision", Json.orNull(revision), "trimmed_up_to", trimmedUpTo);
     }
 
     private static CompletableFuture<Reply> edit(Exchange exchange) {
@@ -114,7 +123,7 @@ public final class TimelineRoutes {
                         "edited_at",
                         Json.time(edited.getEditedAtMs()),
                         "version",
-                        edited.getVersion() == 0 ? Optional.empty() : Optional.of(edited.getVersion()),
+                        Json.ifNotZero(edited.getVersion()),
                         "ignored",
                         Json.ifTrue(edited.getIgnored()))));
     }

@@ -9,12 +9,13 @@ import io.peerlink.protocol.v1.Error;
 import io.peerlink.protocol.v1.ErrorCode;
 import io.peerlink.protocol.v1.Hello;
 import io.peerlink.protocol.v1.RouterFrame;
-import io.peerlink.protocol.v1.Signal;
 import io.peerlink.protocol.v1.Watch;
 import io.peerlink.server.edge.protocol.ErrorMapper;
+import io.peerlink.server.edge.protocol.SharedFrame;
 import io.peerlink.server.edge.session.SessionCallbacks;
 import io.peerlink.server.edge.session.SessionTransport;
 import io.peerlink.server.edge.web.http.Exchange;
+import io.peerlink.server.edge.web.routes.common.EventWriter;
 import io.vertx.core.Future;
 import java.net.SocketAddress;
 import java.time.Duration;
@@ -23,6 +24,7 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Collectors;
 
 /**
  * A session that the adapter opens with its caller's token, only to receive signals.
@@ -32,16 +34,16 @@ import java.util.concurrent.atomic.AtomicLong;
  */
 final class WatchSession implements SessionTransport {
     private static final int UNSENT_BYTES_MAX = 64 * 1024;
-    /** A signal is larger as an event than as a frame. */
-    private static final int EVENT_OVERHEAD_BYTES = 256;
+    /** The memory of a queued frame in addition to its events. */
+    private static final int FRAME_OVERHEAD_BYTES = 256;
 
     private static final int WATCH_FORMAT = 13;
     private static final Duration DETACH_TIME_MAX = Duration.ofSeconds(10);
 
     /** Receives the session's events. It is not called after {@link #detach}. */
     interface Observer {
-        /** Handles a signal. The result completes once the client's socket has accepted it. */
-        Future<Void> onSignal(Signal signal);
+        /** Handles the events of a signal. The result completes once the client's socket has accepted them. */
+        Future<Void> onSignal(String events);
 
         /** Called at most once. Another session can resume the incarnation, unless it is 0. */
         void onEnded(Error error, long incarnation);
@@ -98,13 +100,13 @@ final class WatchSession implements SessionTransport {
         }
     }
 
-    private Future<Void> receive(RouterFrame frame) {
+    private Future<Void> receive(RouterFrame frame, String events) {
         if (frame.hasError()) {
             end(frame.getError());
         } else if (frame.hasAttached() && !detached) {
             attached(frame.getAttached());
         } else if (frame.hasSignal() && !detached && !ended) {
-            return observer.onSignal(frame.getSignal());
+            return observer.onSignal(events);
         }
         return Future.succeededFuture();
     }
@@ -134,11 +136,24 @@ final class WatchSession implements SessionTransport {
 
     @Override
     public void write(RouterFrame frame) {
-        long bytes = frame.getSerializedSize()
-                + (long) EVENT_OVERHEAD_BYTES
-                        * Math.max(1, frame.getSignal().getSent().getBodiesCount());
+        write(frame, events(frame));
+    }
+
+    @Override
+    public void write(SharedFrame shared) {
+        write(shared.frame(), shared.text(WatchSession.class, WatchSession::events));
+    }
+
+    private static String events(RouterFrame frame) {
+        return ChatJson.events(frame.getSignal()).stream()
+                .map(EventWriter::event)
+                .collect(Collectors.joining());
+    }
+
+    private void write(RouterFrame frame, String events) {
+        long bytes = (long) FRAME_OVERHEAD_BYTES + events.length();
         unsentBytes.addAndGet(bytes);
-        executor().execute(() -> receive(frame).onComplete(written -> sent(bytes)));
+        executor().execute(() -> receive(frame, events).onComplete(written -> sent(bytes)));
     }
 
     private void sent(long bytes) {

@@ -77,6 +77,10 @@ public final class Json {
         return flag ? Optional.of(true) : Optional.empty();
     }
 
+    public static Optional<Long> ifNotZero(long number) {
+        return number == 0 ? Optional.empty() : Optional.of(number);
+    }
+
     public static Optional<String> ifNotEmpty(String text) {
         return text.isEmpty() ? Optional.empty() : Optional.of(text);
     }

@@ -1,6 +1,7 @@
 package io.peerlink.server.edge.web.routes.common;
 
 import com.google.gson.JsonObject;
+import com.google.gson.JsonPrimitive;
 import com.google.protobuf.ByteString;
 import io.peerlink.protocol.v1.Error;
 import io.peerlink.protocol.v1.Failure;
@@ -79,6 +80,14 @@ public final class MessageJson {
                 headers.isEmpty() ? Optional.empty() : Optional.of(headers),
                 "in_reply_to",
                 Json.ifNotEmpty(run.getInReplyTo()),
+                "thread",
+                Json.ifNotZero(run.getThread()),
+                "mentions",
+                run.getMentionsCount() == 0 ? Optional.empty() : Json.array(run.getMentionsList(), JsonPrimitive::new),
+                "replies",
+                Json.ifNotZero(run.getReplies()),
+                "last_reply",
+                Json.ifNotZero(run.getLastReply()),
                 "order_key",
                 Json.ifNotEmpty(run.getOrderKey()),
                 "content_type",
@@ -94,7 +103,7 @@ public final class MessageJson {
                 "imported",
                 Json.ifTrue(run.getImported()),
                 "version",
-                run.getVersion() == 0 ? Optional.empty() : Optional.of(run.getVersion()),
+                Json.ifNotZero(run.getVersion()),
                 "edited_at",
                 run.getEditedAtMs() == 0 ? Optional.empty() : Json.time(run.getEditedAtMs()),
                 "reactions",

@@ -11,13 +11,16 @@ import io.peerlink.protocol.v1.SubmitRequest;
 import io.peerlink.protocol.v1.UpdateGroupRequest;
 import io.peerlink.server.edge.api.Operation;
 import io.peerlink.server.edge.api.Operations;
+import io.peerlink.server.edge.protocol.ErrorMapper;
 import io.peerlink.server.edge.web.http.Exchange;
 import io.peerlink.server.edge.web.http.JsonFields;
 import io.peerlink.server.edge.web.http.Parameters;
+import io.peerlink.server.edge.web.http.Problem;
 import io.peerlink.server.edge.web.http.Reply;
 import io.peerlink.server.edge.web.http.Route;
 import io.peerlink.server.edge.web.routes.common.Json;
 import io.peerlink.server.edge.web.routes.message.SendRequest;
+import io.peerlink.statemachine.Rejection;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -36,7 +39,7 @@ public final class GroupRoutes {
                 Route.of("PATCH /v1/groups/{group}", exchange -> update(exchange, Operations.UPDATE_GROUP))
                         .withFields("private", "history", "announcements", "title", "retention"),
                 Route.of("POST /v1/groups", GroupRoutes::create)
-                        .withFields("name", "private", "history", "announcements", "title", "retention"),
+                        .withFields("name", "channel", "private", "history", "announcements", "title", "retention"),
                 Route.of("GET /v1/invitations", GroupRoutes::invitations).withQuery("after", "limit"));
     }
 
@@ -49,6 +52,7 @@ public final class GroupRoutes {
                 .setRetentionMs(retentionMs(exchange.fields()).orElse(0L))
                 .setSharedHistory(sharedHistory(exchange).orElse(false))
                 .setAnnouncements(exchange.fields().flag("announcements"))
+                .setChannel(isChannel(exchange))
                 .setPrivate(exchange.fields().flag("private"));
         return exchange.call(Operations.SUBMIT, request.build())
                 .thenApply(response ->
@@ -61,6 +65,15 @@ public final class GroupRoutes {
                 .filter("default"::equals)
                 .map(any -> 0L)
                 .or(() -> fields.duration("retention").map(SendRequest::ttlMs));
+    }
+
+    /** The protocol cannot tell an absent history from "joined", so this refuses the contradiction. */
+    static boolean isChannel(Exchange exchange) {
+        boolean channel = exchange.fields().flag("channel");
+        if (channel && !sharedHistory(exchange).orElse(true)) {
+            throw Problem.of(ErrorMapper.error(Rejection.CHANNEL_SHARES_HISTORY));
+        }
+        return channel;
     }
 
     static Optional<Boolean> sharedHistory(Exchange exchange) {
@@ -120,7 +133,11 @@ public final class GroupRoutes {
                 "retention_ms",
                 info.getRetentionMs(),
                 "managed_by",
-                Json.orNull(info.getManagedBy()));
+                Json.orNull(info.getManagedBy()),
+                "channel",
+                info.getChannel(),
+                "pair",
+                info.getPair());
     }
 
     private static CompletableFuture<Reply> list(Exchange exchange) {

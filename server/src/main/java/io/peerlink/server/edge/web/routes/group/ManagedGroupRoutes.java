@@ -31,7 +31,7 @@ public final class ManagedGroupRoutes {
     public static List<Route> all() {
         return List.of(
                 Route.of("PUT /v1/issuers/{issuer}/groups/{group}", ManagedGroupRoutes::put)
-                        .withFields("members", "title", "retention", "history", "announcements")
+                        .withFields("members", "title", "retention", "history", "announcements", "channel", "pair")
                         .withJsonBytesMax(SUBJECTS_BYTES_MAX)
                         .withAccess(Route.Access.PEER_OR_OPERATOR),
                 Route.of(
@@ -70,6 +70,8 @@ public final class ManagedGroupRoutes {
                 .setTitle(exchange.fields().optionalText("title").orElse(""))
                 .setRetentionMs(GroupRoutes.retentionMs(exchange.fields()).orElse(0L))
                 .setSharedHistory(GroupRoutes.sharedHistory(exchange).orElse(false))
+                .setChannel(GroupRoutes.isChannel(exchange))
+                .setPair(exchange.fields().flag("pair"))
                 .setAnnouncements(exchange.fields().flag("announcements"));
         return exchange.callIdempotent(
                         exchange.isOperator() ? Operations.PUT_ANY_GROUP : Operations.PUT_GROUP, request::build)

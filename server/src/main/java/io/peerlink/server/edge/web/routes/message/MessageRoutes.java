@@ -39,7 +39,17 @@ public final class MessageRoutes {
     public static List<Route> all() {
         return List.of(
                 Route.of("POST /v1/conversations/{name}/messages", MessageRoutes::send)
-                        .withQuery("ttl", "in_reply_to", "receipts", "wait", "timeout", "delay", "at", "order_key")
+                        .withQuery(
+                                "ttl",
+                                "in_reply_to",
+                                "receipts",
+                                "wait",
+                                "timeout",
+                                "delay",
+                                "at",
+                                "order_key",
+                                "thread",
+                                "mentions")
                         .withRawBody(),
                 Route.of("GET /v1/conversations/{name}/messages/{n}/status", MessageRoutes::status)
                         .withQuery("after", "limit", "cancellations"),
@@ -85,11 +95,12 @@ public final class MessageRoutes {
     }
 
     private static CompletableFuture<Reply> send(Exchange exchange) {
-        SubmitRequest request = SendRequest.of(exchange);
+
         Optional<RecipientState> wanted = exchange.query()
                 .oneOf("wait", "sent", "delivered", "read")
                 .map(state -> RecipientState.valueOf("STATE_" + state.toUpperCase(Locale.ROOT)))
                 .filter(state -> state != RecipientState.STATE_SENT);
+        SubmitRequest request = SendRequest.of(exchange, wanted.isPresent());
         Duration timeout = waitTime(exchange.query(), "timeout", TIMEOUT_DEFAULT);
         if (request.getRequest().getSend().hasSchedule()) {
             if (wanted.isPresent()) {

@@ -52,7 +52,7 @@ public final class ReplyRoutes {
             throw Problem.badRequest("timeout must be at least 1s", "choose a timeout from 1s to 60s");
         }
         boolean acknowledge = exchange.query().flag("ack");
-        SubmitRequest.Builder request = SendRequest.of(exchange).toBuilder();
+        SubmitRequest.Builder request = SendRequest.of(exchange, true).toBuilder();
         request.getRequestBuilder()
                 .getSendBuilder()
                 .setTtlMs(timeout.toMillis())

@@ -9,6 +9,7 @@ import io.peerlink.protocol.v1.SubmitRequest;
 import io.peerlink.server.edge.web.http.Exchange;
 import io.peerlink.server.edge.web.http.Parameters;
 import io.peerlink.server.edge.web.http.Problem;
+import io.peerlink.statemachine.Formats;
 import io.peerlink.text.BodyCharset;
 import io.vertx.core.MultiMap;
 import java.nio.charset.StandardCharsets;
@@ -31,7 +32,8 @@ public final class SendRequest {
 
     private SendRequest() {}
 
-    static SubmitRequest of(Exchange exchange) {
+    /** @param awaited whether the caller waits for a delivery or a reply */
+    static SubmitRequest of(Exchange exchange, boolean awaited) {
         Parameters query = exchange.query();
         Send.Builder send = Send.newBuilder()
                 .setTo(exchange.path("name"))
@@ -42,6 +44,10 @@ public final class SendRequest {
                 .setNoReceipts(
                         query.oneOf("receipts", "all", "none").orElse("all").equals("none"))
                 .setOrderKey(query.text("order_key").orElse(""))
+                .setThread(query.number("thread").orElse(0L))
+                .addAllMentions(query.list("mentions"))
+                // An older leader would count the field as content for an idempotency key.
+                .setNeedsRecipients(awaited && exchange.services().api().clusterFormat() >= Formats.VERSION_0_7)
                 .addAllHeaders(headers(exchange.request().headers()));
         if (query.text("order_key").filter(String::isEmpty).isPresent()) {
             throw Problem.badRequest("order_key is empty", "give it a value, or omit it");

@@ -32,6 +32,8 @@ public final class WebhookJson {
                         MessageJson.id(conversation, messages.firstSequence()),
                         "count",
                         messages.count(),
+                        "mentioned",
+                        messages.mentioned(),
                         "sender",
                         messages.sender(),
                         "sent_at",

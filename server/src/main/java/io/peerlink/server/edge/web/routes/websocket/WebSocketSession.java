@@ -15,6 +15,7 @@ import io.peerlink.server.edge.WebObserver;
 import io.peerlink.server.edge.WebObserver.StreamKind;
 import io.peerlink.server.edge.limits.KeyedRateLimiter;
 import io.peerlink.server.edge.protocol.ErrorMapper;
+import io.peerlink.server.edge.protocol.SharedFrame;
 import io.peerlink.server.edge.session.SessionCallbacks;
 import io.peerlink.server.edge.session.SessionTransport;
 import io.peerlink.server.edge.web.http.Exchange;
@@ -278,7 +279,15 @@ public final class WebSocketSession implements SessionTransport {
 
     @Override
     public void write(RouterFrame frame) {
-        String json = FrameJson.print(frame);
+        write(frame, FrameJson.print(frame));
+    }
+
+    @Override
+    public void write(SharedFrame shared) {
+        write(shared.frame(), shared.text(WebSocketSession.class, FrameJson::print));
+    }
+
+    private void write(RouterFrame frame, String json) {
         boolean attaches = frame.hasAttached();
         String attachedName = frame.getAttached().getName();
         WebSocketCloseStatus status = CloseCodes.after(frame);

@@ -1,0 +1,76 @@
+package io.peerlink.statemachine.view;
+
+import io.peerlink.state.v1.ConversationRecord;
+import io.peerlink.state.v1.GroupRecord;
+import io.peerlink.statemachine.ChannelView;
+import io.peerlink.statemachine.StateView.MessagesView;
+import io.peerlink.statemachine.state.Groups;
+import io.peerlink.statemachine.state.Tables;
+import io.peerlink.statemachine.store.KeyCodec;
+import io.peerlink.statemachine.store.ReadSnapshot;
+import io.peerlink.statemachine.store.RocksStore;
+import io.peerlink.statemachine.store.Rows;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Reads channels for their watchers. Each call uses its own snapshot. Thread-safe. */
+final class SnapshotChannelView implements ChannelView {
+    /** The size of a message's fields apart from its body and metadata. */
+    private static final int MESSAGE_BYTES = 128;
+
+    private final RocksStore store;
+    private final RunCache runs;
+
+    SnapshotChannelView(RocksStore store, RunCache runs) {
+        this.store = store;
+        this.runs = runs;
+    }
+
+    @Override
+    public boolean exists(String channel) {
+        try (ReadSnapshot rows = store.snapshot()) {
+            return exists(rows, channel);
+        }
+    }
+
+    private static boolean exists(Rows rows, String channel) {
+        GroupRecord group = Groups.findOrEmpty(rows, channel);
+        return group.getChannel() && !group.getDissolving();
+    }
+
+    @Override
+    public boolean hasMember(String channel, String peer) {
+        try (ReadSnapshot rows = store.snapshot()) {
+            return exists(rows, channel) && rows.get(Tables.MEMBERS, KeyCodec.names(channel, peer)) != null;
+        }
+    }
+
+    @Override
+    public long lastSequence(String channel) {
+        try (ReadSnapshot rows = store.snapshot()) {
+            ConversationRecord record = rows.get(Tables.CONVERSATIONS, KeyCodec.name(channel));
+            return record == null ? 0 : record.getLastSequence();
+        }
+    }
+
+    @Override
+    public Page read(String channel, long first, long last, long bytesMax) {
+        List<MessagesView> found = new ArrayList<>();
+        long next = first;
+        try (ReadSnapshot rows = store.snapshot()) {
+            MessageReader messages = new MessageReader(rows, runs);
+            for (long bytes = 0; next <= last && bytes < bytesMax; ) {
+                MessageReader.Found row = messages.find(channel, next);
+                if (row == null) {
+                    next++;
+                } else {
+                    MessagesView span = row.view(next, last - next + 1, bytesMax - bytes);
+                    found.add(span);
+                    next += span.bodies().size();
+                    bytes += span.bodyBytes() + span.metadata().size() + MESSAGE_BYTES;
+                }
+            }
+        }
+        return new Page(found, next - 1);
+    }
+}
