@@ -63,12 +63,13 @@ export class BackEnd {
   /**
    * Creates a managed group unless it exists, and adds members. The back end has an owner's rights, but is not a member. Safe to repeat.
    * @param {string} name
-   * @param {Omit<import("./http.js").GroupSettings, "private"> & {members?: string[]}} [options] `members` has up to 1,000 subjects or
-   *     peer names; the settings apply only to a new group
+   * @param {Omit<import("./http.js").NewGroupSettings, "private"> & {members?: string[], pair?: boolean}} [options] `members` has up to
+   *     1,000 subjects or peer names, and `pair` creates a room for two. The settings apply only to a new group. If an existing group is
+   *     not the requested channel or room for two, the call fails with GROUP_EXISTS.
    * @returns {Promise<GroupInfo & AddedMembers & {created: boolean}>}
    */
-  async putGroup(name, { retentionMs, ...others } = {}) {
-    const json = { retention: retentionOf(retentionMs), ...others };
+  async putGroup(name, { retentionMs, channel, pair, ...others } = {}) {
+    const json = { retention: retentionOf(retentionMs), channel: channel || undefined, pair: pair || undefined, ...others };
     return this.#http.request("PUT", `${this.#path}/groups/${checkedSegment("name", name)}`, { json });
   }
 

@@ -1,4 +1,5 @@
 import { Cancellations } from "./cancellations.js";
+import { ChannelWatch } from "./channel-watch.js";
 import { Connection } from "./connection.js";
 import { ConversationList } from "./conversation-list.js";
 import { Credentials } from "./credentials.js";
@@ -14,7 +15,7 @@ import { ReadMarks } from "./read-marks.js";
 import { Replies } from "./replies.js";
 import { Requests } from "./requests.js";
 import { scheduleRequest } from "./schedules.js";
-import { Signals } from "./signals.js";
+import { CHANNELS_MAX, Signals } from "./signals.js";
 import { Stream } from "./stream.js";
 import { Subscription } from "./subscription.js";
 import { backoff, sleep, until } from "./time.js";
@@ -127,7 +128,7 @@ export class PeerLinkClient {
     );
     this.#outbox = new Outbox(this.#connection, limits);
     this.#tracker = new Tracker(http, () => this.#subscription?.stopped === false);
-    this.#requests = new Requests({ http, send: this.send.bind(this), report: this.#report.bind(this) });
+    this.#requests = new Requests({ http, send: this.#sendToRecipients.bind(this), report: this.#report.bind(this) });
     this.#signals = new Signals(this.#connection, this.#notify.bind(this), this.#report.bind(this));
     this.#readMarks = new ReadMarks({
       submit: (request) => this.#submit({ request }),
@@ -197,7 +198,7 @@ export class PeerLinkClient {
 
   /**
    * Sends a request, and resolves with its first reply. It rejects with TIMEOUT, FAILED or, with `exactStates`, CANCELLED.
-   * `error.outcome` has the request's state.
+   * `error.outcome` has the request's state. A channel refuses a request with NO_RECIPIENTS.
    * @param {string} to
    * @param {string | Uint8Array} content
    * @param {import("./requests.js").RequestOptions} [options]
@@ -258,6 +259,26 @@ export class PeerLinkClient {
   }
 
   /**
+   * Calls the listener for each message of a channel, including this peer's own: once, in order and one at a time. It needs no
+   * subscription. It resolves once the starting point is fixed, and rejects with NOT_A_MEMBER unless this peer is a member of the channel.
+   * @param {string} name
+   * @param {(message: import("./channel-watch.js").ChannelMessage) => unknown} listener may return a promise
+   * @param {import("./channel-watch.js").ChannelWatchOptions} [options]
+   * @returns {Promise<ChannelWatch>}
+   */
+  async watchChannel(name, listener, options = {}) {
+    this.#requireOpen();
+    const select = (/** @type {string} */ channel) => {
+      this.#requireOpen();
+      const undo = this.#signals.watchChannel(channel);
+      if (!undo) throw new RangeError(`a client can watch at most ${CHANNELS_MAX} channels`);
+      return undo;
+    };
+    const host = { http: this.http, feed: this.#feed, select, notify: this.#notify.bind(this), report: this.#report.bind(this) };
+    return ChannelWatch.open(host, name, listener, options);
+  }
+
+  /**
    * Calls the handler for one message at a time. A message is confirmed after the handler resolves, and retried if the handler throws.
    * @param {Handler} handler
    * @param {SubscribeOptions} [options]
@@ -312,7 +333,8 @@ export class PeerLinkClient {
 
   /**
    * Waits for a message that this peer sent. The promises resolve with the recipient or the job's worker, and reject with the code LEFT,
-   * EXPIRED, FAILED or, with `exactStates`, CANCELLED. Only a group message needs `peer`.
+   * EXPIRED, FAILED or, with `exactStates`, CANCELLED. Only a group message needs `peer`. For a channel's message, they reject with
+   * NO_RECIPIENTS.
    * @param {string} id
    * @returns {Record<"delivered" | "read", (peer?: string, options?: {timeoutMs?: number}) => Promise<string>>}
    */
@@ -325,6 +347,7 @@ export class PeerLinkClient {
 
   /**
    * Marks a conversation as read up to a message that has reached this client. It resolves once the confirmed messages are marked.
+   * In a channel, it can name any message.
    * @param {string} id
    */
   async markRead(id) {
@@ -433,7 +456,21 @@ export class PeerLinkClient {
    * @param {() => boolean} [isWanted]
    */
   async #send(to, content, options, isWanted) {
-    const sent = /** @type {Sent} */ (await this.#submit({ ...sendRequest(to, content, options), isWanted }));
+    return this.#submitSend({ ...sendRequest(to, content, options), isWanted });
+  }
+
+  /**
+   * Sends a message that a channel must refuse.
+   * @type {import("./requests.js").Host["send"]}
+   */
+  async #sendToRecipients(to, content, options) {
+    const item = sendRequest(to, content, options);
+    return this.#submitSend({ ...item, request: { send: { ...item.request.send, needs_recipients: true } } });
+  }
+
+  /** @param {import("./outbox.js").Item} item */
+  async #submitSend(item) {
+    const sent = /** @type {Sent} */ (await this.#submit(item));
     this.#feed.sent(sent.conversation);
     return sent;
   }

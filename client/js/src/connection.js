@@ -93,6 +93,11 @@ export class Connection {
     return this.splitsFrames && !this.#olderRelay && number(this.attached?.supported_format) >= 15;
   }
 
+  /** A relay that is older than its leader passes on the leader's supported format, but drops the name from Attached. */
+  get supportsFormat18() {
+    return this.attached?.name !== undefined && number(this.attached.supported_format) >= 18;
+  }
+
   /** @param {string} [name] the peer; without it, the first Attached frame supplies the name */
   open(name = this.#name) {
     this.#name = name;

@@ -23,8 +23,12 @@ import { reportUnknown } from "./unknown-options.js";
  * @property {MessagePreview | undefined} lastMessage
  * @property {number} unread
  * @property {boolean} unreadIsMinimum the routers stopped counting
+ * @property {number} unreadMentions the unread messages that mention this peer or reply to its messages
  * @property {boolean} muted
  * @property {Date | undefined} mutedUntil
+ * @property {"mentions" | undefined} mutedExcept what still notifies
+ * @property {boolean} channel
+ * @property {string | undefined} pairedWith in a room for two: the other user
  */
 
 /**
@@ -162,8 +166,11 @@ export class ConversationList {
       this.#reread(conversation);
       return;
     }
-    const unread = row.item.unread + (sender === this.#host.self || sequence <= row.readUpTo ? 0 : 1);
-    this.#update({ ...row, item: { ...row.item, lastMessage, activeAt: sentAt, unread } });
+    const isUnread = sender !== this.#host.self && sequence > row.readUpTo;
+    const unread = row.item.unread + (isUnread ? 1 : 0);
+    // A reply does not name its root's author. It changes the root, and the signal for that causes a read.
+    const unreadMentions = row.item.unreadMentions + (isUnread && json.mentions?.includes(this.#host.self) ? 1 : 0);
+    this.#update({ ...row, item: { ...row.item, lastMessage, activeAt: sentAt, unread, unreadMentions } });
   }
 
   /** @param {import("./live/feed.js").ReadMark} mark */
@@ -172,7 +179,7 @@ export class ConversationList {
     if (row && sequence <= row.readUpTo) return;
     const last = row?.item.lastMessage?.sequence ?? 0;
     if (row && sequence >= last) {
-      this.#update({ item: { ...row.item, unread: 0, unreadIsMinimum: false }, readUpTo: state === "exact" ? sequence : row.readUpTo });
+      this.#update({ item: { ...row.item, unread: 0, unreadMentions: 0, unreadIsMinimum: false }, readUpTo: state === "exact" ? sequence : row.readUpTo });
     }
     if (state === "committed" || (state === "exact" && sequence !== last)) this.#reread(conversation);
   }
@@ -262,8 +269,12 @@ function rowOf(json) {
     lastMessage: json.last_message ? previewOf(json.last_message) : undefined,
     unread: json.unread,
     unreadIsMinimum: json.unread_is_minimum,
+    unreadMentions: json.unread_mentions ?? 0,
     muted: json.muted ?? false,
     mutedUntil: json.muted_until ? new Date(json.muted_until) : undefined,
+    mutedExcept: json.muted_except ?? undefined,
+    channel: json.channel ?? false,
+    pairedWith: json.paired_with ?? undefined,
   };
   return { item, readUpTo: json.read_up_to };
 }

@@ -6,7 +6,7 @@ import { backoff, sleep } from "./time.js";
 
 /**
  * Something that happened in a managed group. An event can be reported again, so make its handling idempotent.
- * - `message`: the group's next message, in its current form. `changed`: a reported message was edited, retracted or reacted to.
+ * - `message`: the group's next message, in its current form. `changed`: a reported message was edited, retracted, reacted to or replied to.
  * - `group`: the group is new to this follower, or its settings or members changed. `deleted`: the group was deleted.
  * - `reset`: drop the copies of the messages above the sequence `after`. Those that the routers still store are reported again.
  * - `gap`: these messages were trimmed before the follower read them.

@@ -27,6 +27,22 @@ import { Webhook } from "./webhooks.js";
  * @property {number | "default"} [retentionMs] how long delivered messages are kept
  */
 
+/**
+ * With `channel`, the group's messages have no recipients, and its history is always shared. A group keeps its kind.
+ * @typedef {GroupSettings & {channel?: boolean}} NewGroupSettings
+ */
+
+/**
+ * @typedef {object} HistoryQuery
+ * @property {number} [before]
+ * @property {number} [after]
+ * @property {number} [limit]
+ * @property {boolean} [states] counts the recipients of this peer's messages
+ * @property {string} [idempotency_key] returns only the message that this peer sent with that key
+ * @property {number | "none"} [thread] returns only the replies to the root with this sequence, or only the messages that are not replies
+ * @property {"me"} [mentions] returns only the messages that mention this peer or reply to its messages
+ */
+
 /** @typedef {{conversation: string, schedule: string}} ScheduleKey a result of `client.schedule`, a listed schedule or a notice */
 
 /**
@@ -138,13 +154,14 @@ export class HttpApi {
     headers["Content-Type"] = send.content_type || "text/plain; charset=utf-8";
     if (send.idempotency_key) headers["Idempotency-Key"] = send.idempotency_key;
     const query = { ttl: send.ttl_ms && `${send.ttl_ms}ms`, in_reply_to: send.in_reply_to, receipts: send.no_receipts ? "none" : undefined, order_key: send.order_key };
-    return this.request("POST", `/v1/conversations/${checkedSegment("to", to)}/messages`, { query, headers, body: content });
+    const labels = { thread: send.thread, mentions: send.mentions?.join(",") };
+    return this.request("POST", `/v1/conversations/${checkedSegment("to", to)}/messages`, { query: { ...query, ...labels }, headers, body: content });
   }
 
   /**
+   * Reads one page. With `thread` or `mentions`, a page can be empty although it has `more`; pass its `next` as `before` or `after`.
    * @param {string} name a peer or a group
-   * @param {{before?: number, after?: number, states?: boolean, limit?: number, idempotency_key?: string}} [page] `states` counts the
-   *     recipients of this peer's messages. `idempotency_key` returns only the message that this peer sent with that key.
+   * @param {HistoryQuery} [page]
    * @returns {Promise<HistoryPage>}
    */
   history(name, page) {
@@ -161,7 +178,7 @@ export class HttpApi {
   }
 
   /**
-   * Lists the messages that were retracted, edited or reacted to, in their current form. After REVISION_EXPIRED, reload the history.
+   * Lists the messages that were retracted, edited, reacted to or replied to, in their current form. After REVISION_EXPIRED, reload the history.
    * @param {string} name a peer or a group
    * @param {string} since the revision of the first history page, or of the last result of this method
    * @param {{limit?: number}} [page]
@@ -217,12 +234,13 @@ export class HttpApi {
   /**
    * Stops the posts of `notify` webhooks for a conversation.
    * @param {string} name a peer or a group
-   * @param {{until?: Date}} [options] by default the mute does not end
+   * @param {{until?: Date, except?: "mentions"}} [options] by default the mute does not end. With `except`, mentions and replies to this
+   *     peer's messages still notify.
    * @returns {Promise<void>}
    */
-  async mute(name, { until, ...unknown } = {}) {
+  async mute(name, { until, except, ...unknown } = {}) {
     reportUnknown("mute", unknown);
-    return this.request("PUT", `/v1/conversations/${segment(name)}/mute`, { json: { until: until?.toISOString() } });
+    return this.request("PUT", `/v1/conversations/${segment(name)}/mute`, { json: { until: until?.toISOString(), except } });
   }
 
   /**
@@ -318,7 +336,7 @@ export class HttpApi {
 
   /**
    * @param {string} name
-   * @param {GroupSettings} [options]
+   * @param {NewGroupSettings} [options]
    * @returns {Promise<{group: string}>}
    */
   createGroup(name, options) {
@@ -328,7 +346,7 @@ export class HttpApi {
   /**
    * Creates the group, or joins it if it exists. An existing group keeps its settings.
    * @param {string} name
-   * @param {GroupSettings} [options]
+   * @param {NewGroupSettings} [options]
    * @returns {Promise<void>}
    */
   ensureGroup(name, options) {
@@ -584,9 +602,10 @@ function reactionPath(id, key) {
   return `${messagePath(id)}/reactions/${checkedSegment("key", key)}`;
 }
 
-/** @param {GroupSettings} settings */
-function groupJson({ retentionMs, ...others }) {
-  return { retention: retentionOf(retentionMs), ...others };
+/** @param {NewGroupSettings} settings */
+function groupJson({ retentionMs, channel, ...others }) {
+  // An older router refuses the field even if it is false.
+  return { retention: retentionOf(retentionMs), channel: channel || undefined, ...others };
 }
 
 /** @param {ScheduleKey} key */

@@ -26,6 +26,11 @@ export { HttpApi } from "./http.js";
 /** @typedef {import("./worker.js").WorkOptions} WorkOptions */
 /** @typedef {import("./http.js").Page} Page */
 /** @typedef {import("./http.js").GroupSettings} GroupSettings */
+/** @typedef {import("./http.js").NewGroupSettings} NewGroupSettings */
+/** @typedef {import("./http.js").HistoryQuery} HistoryQuery */
+/** @typedef {import("./channel-watch.js").ChannelWatch} ChannelWatch */
+/** @typedef {import("./channel-watch.js").ChannelWatchOptions} ChannelWatchOptions */
+/** @typedef {import("./channel-watch.js").ChannelMessage} ChannelMessage */
 /** @typedef {import("./results.js").Scope} Scope */
 /** @typedef {import("./results.js").Role} Role */
 /** @typedef {import("./results.js").DeliveryState} DeliveryState */

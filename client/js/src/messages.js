@@ -1,7 +1,7 @@
 // Converts between the public types and the JSON form of session.proto.
 import { decodeText, labelledUtf8 } from "./charset.js";
 import { PeerLinkError } from "./errors.js";
-import { isPrintable, positive } from "./options.js";
+import { isName, isPrintable, positive } from "./options.js";
 import { reportUnknown } from "./unknown-options.js";
 
 /** @import { AcceptedSends, Attached, Messages, WireReceipt } from "./wire.js" */
@@ -15,6 +15,8 @@ import { reportUnknown } from "./unknown-options.js";
  * @property {boolean} [receipts] false produces no receipts; `track` still works
  * @property {string} [idempotencyKey] for 24 hours, a repeat to the same recipient with the same key gets the first result and sends nothing
  * @property {string} [orderKey] the jobs of a queue that share a key run one at a time, in order; 1 to 128 bytes
+ * @property {number} [thread] replies in the thread of the message with this sequence
+ * @property {readonly string[]} [mentions] up to 50 peer names; the routers drop non-members, and peers that block the sender
  */
 
 /** @typedef {{id: string, conversation: string, sequence: number, sentAt: Date, recipients: number}} Sent */
@@ -32,6 +34,10 @@ import { reportUnknown } from "./unknown-options.js";
  * @property {string} contentType
  * @property {Record<string, string>} headers
  * @property {string | undefined} inReplyTo
+ * @property {number} [thread] for a reply: the sequence of its thread's root
+ * @property {string[]} [mentions] in alphabetical order
+ * @property {number} [replies] for a root that comes from the history: how many replies its thread has
+ * @property {number} [lastReply] with `replies`: the sequence of the last one
  * @property {Uint8Array} body
  * @property {string} text the body decoded by the charset of `contentType`, or as UTF-8
  */
@@ -64,6 +70,7 @@ import { reportUnknown } from "./unknown-options.js";
 // Far above what a router accepts. It only keeps a request from exceeding the frame limit, which would end the session.
 const METADATA_CHARACTERS_MAX = 16_384;
 const ORDER_KEY_BYTES_MAX = 128;
+const MENTIONS_MAX = 50;
 const encoder = new TextEncoder();
 
 /** @param {string | number | undefined} value */
@@ -83,7 +90,7 @@ export function parseId(id) {
  * @param {string | Uint8Array} content
  * @param {SendOptions} options
  */
-export function sendRequest(to, content, { contentType, headers = {}, inReplyTo, ttlMs, receipts = true, idempotencyKey, orderKey, ...unknown }) {
+export function sendRequest(to, content, { contentType, headers = {}, inReplyTo, ttlMs, receipts = true, idempotencyKey, orderKey, thread, mentions, ...unknown }) {
   reportUnknown("send", unknown);
   const isText = typeof content === "string";
   if (!isText && !(content instanceof Uint8Array)) throw new TypeError("the content must be a string or a Uint8Array");
@@ -103,11 +110,26 @@ export function sendRequest(to, content, { contentType, headers = {}, inReplyTo,
     no_receipts: !receipts,
     idempotency_key: key || undefined,
     order_key: orderKey,
+    thread: thread === undefined ? undefined : String(positive("thread", thread, Number.MAX_SAFE_INTEGER)),
+    mentions: checkedMentions(mentions),
   };
   const metadataLength = JSON.stringify(metadata).length;
   if (metadataLength > METADATA_CHARACTERS_MAX) throw new RangeError("the recipient, the headers or another option is too long");
   const body = isText ? encoder.encode(content) : content;
   return { request: { send: { ...metadata, bodies: [toBase64(body)] } }, bodyBytes: body.length, bytes: body.length + metadataLength };
+}
+
+/**
+ * Returns a copy, or undefined for an empty list, which older routers would refuse.
+ * @param {readonly string[]} [mentions]
+ * @returns {string[] | undefined}
+ */
+function checkedMentions(mentions = []) {
+  if (!Array.isArray(mentions)) throw new TypeError("mentions must be an array of peer names");
+  if (mentions.length > MENTIONS_MAX || !mentions.every(isName)) {
+    throw new PeerLinkError("BAD_MENTIONS", `mentions must have at most ${MENTIONS_MAX} valid names`, { hint: "pass peer names, without an @" });
+  }
+  return mentions.length > 0 ? [...mentions] : undefined;
 }
 
 /**
@@ -142,6 +164,8 @@ export function toContent(run, index) {
     contentType: run.content_type ?? "text/plain; charset=utf-8",
     headers: Object.fromEntries((run.headers ?? []).map((header) => [header.name, header.value ?? ""])),
     inReplyTo: run.in_reply_to,
+    ...(run.thread && { thread: number(run.thread) }),
+    ...(run.mentions && { mentions: run.mentions }),
     body,
     get text() {
       return decodeText(body, run.content_type ?? "");
@@ -166,6 +190,9 @@ export function fromJson(json) {
     contentType: json.content_type,
     headers: json.headers ?? {},
     inReplyTo: json.in_reply_to,
+    ...(json.thread && { thread: json.thread }),
+    ...(json.mentions && { mentions: json.mentions }),
+    ...(json.replies && { replies: json.replies, lastReply: json.last_reply }),
     body,
     text: json.text ?? decodeText(body, json.content_type),
   };
@@ -177,10 +204,10 @@ export function fromJson(json) {
  * @returns {import("./results.js").StoredMessage}
  */
 export function toJson(run, index) {
-  const { id, sender, group, sentAt, expiresAt, editedAt, contentType, headers, inReplyTo } = toContent(run, index);
+  const { id, sender, group, sentAt, expiresAt, editedAt, contentType, headers, inReplyTo, thread, mentions } = toContent(run, index);
   const times = { sent_at: sentAt.toJSON(), expires_at: expiresAt.toJSON(), edited_at: editedAt?.toJSON() };
   const content = { content_type: contentType, headers, in_reply_to: inReplyTo, body_base64: run.bodies[index], retracted: run.retracted };
-  return { id, sender, group, ...times, ...content };
+  return { id, sender, group, ...times, ...content, thread, mentions };
 }
 
 /**

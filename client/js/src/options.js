@@ -77,6 +77,14 @@ export function isPrintable(value) {
   return typeof value === "string" && !/[\p{Control}\p{Surrogate}]/u.test(value);
 }
 
+/**
+ * Whether a value can be the name of a peer or a group.
+ * @param {unknown} value
+ */
+export function isName(value) {
+  return typeof value === "string" && /^[a-z0-9][a-z0-9._-]{0,63}$/i.test(value);
+}
+
 /** @param {number | "default" | undefined} ms */
 export function retentionOf(ms) {
   return ms === undefined || ms === "default" ? ms : `${positive("retentionMs", ms, Number.MAX_SAFE_INTEGER)}ms`;

@@ -176,7 +176,7 @@ export class Outbox {
   #writeFrame(end) {
     const first = this.#nextToWrite;
     const requests = [];
-    const { supportsFormat14, supportsFormat15 } = this.#connection;
+    const { supportsFormat14, supportsFormat15, supportsFormat18 } = this.#connection;
     for (let bytes = 0; this.#nextToWrite < end && requests.length < FRAME_REQUESTS_MAX; this.#nextToWrite++) {
       const entry = /** @type {Entry} */ (this.#unsettled.get(this.#nextToWrite));
       bytes += entry.bytes;
@@ -184,7 +184,10 @@ export class Outbox {
       if (entry.request.send?.schedule && !supportsFormat14) this.#withhold(entry, "schedules");
       if (entry.request.send?.idempotency_key && !supportsFormat14) this.#withhold(entry, "idempotencyKey");
       if (entry.request.send?.order_key && !supportsFormat15) this.#withhold(entry, "orderKey");
-      requests.push(entry.request);
+      if ((entry.request.send?.thread || entry.request.send?.mentions) && !supportsFormat18) this.#withhold(entry, "threads and mentions");
+      // A cluster with an older router has no channels, so the send means the same without the field.
+      const { needs_recipients: needsRecipients, ...send } = entry.request.send ?? {};
+      requests.push(needsRecipients && !supportsFormat18 ? { send } : entry.request);
     }
     this.#connection.send({ requests: { first_sequence: String(first), lowest_unsettled: String(this.settled + 1), requests } });
   }

@@ -1,5 +1,6 @@
 import { PeerLinkError } from "./errors.js";
 import { number, supportsQueues, toContent } from "./messages.js";
+import { isName } from "./options.js";
 import { reportUnknown } from "./unknown-options.js";
 
 /** @import { Content } from "./messages.js" */
@@ -14,14 +15,15 @@ import { reportUnknown } from "./unknown-options.js";
  * @property {(typing: {conversation: string, peer: string, stopped: boolean}) => unknown} [onTyping] show it for 6 seconds
  * @property {(message: Content) => unknown} [onSent] gets what this peer sends through other clients
  * @property {(mark: {conversation: string, sequence: number}) => unknown} [onRead] gets what this peer marks as read through other clients
- * @property {(change: {conversation: string}) => unknown} [onChanged] a message was retracted, edited or reacted to
+ * @property {(change: {conversation: string, lastSequence?: number}) => unknown} [onChanged] a message was retracted, edited, reacted to or
+ *     replied to. With `lastSequence`, a channel that this client does not watch has new messages instead.
  * @property {(change: {conversation: string}) => unknown} [onGroupChanged] the settings, the members or this peer's invitation changed
  * @property {(change: {conversation: string}) => unknown} [onMuteChanged] this peer set or ended a mute
  * @property {() => unknown} [onSync] earlier signals may be missing, so reload the conversation list
  */
 
-const NAME = /^[a-z0-9][a-z0-9._-]{0,63}$/i;
 const PRESENCE_MAX = 1_000;
+export const CHANNELS_MAX = 100;
 
 /** Keeps a selection of signals in force on every stream, and passes the signals to its listeners. */
 export class Signals {
@@ -35,6 +37,12 @@ export class Signals {
   #forLists = false;
   #forTypists = false;
   #unacknowledged = false;
+  /** @type {Map<string, Set<object>>} the watched channels, each with the calls of `watchChannel` that have not been undone */
+  #channels = new Map();
+  #channelsChanged = false;
+  #hasWatchedChannels = false;
+  /** The selections that the current stream has yet to acknowledge. */
+  #sent = { stream: /** @type {object | undefined} */ (undefined), count: 0 };
 
   /**
    * @param {import("./connection.js").Connection} connection
@@ -52,7 +60,7 @@ export class Signals {
     reportUnknown("watch", unknown);
     const presenceOf = [...(peers ?? [])];
     // A router ends the session after a bad selection.
-    if (presenceOf.length > PRESENCE_MAX || !presenceOf.every((name) => typeof name === "string" && NAME.test(name))) {
+    if (presenceOf.length > PRESENCE_MAX || !presenceOf.every(isName)) {
       throw new RangeError(`presenceOf must have at most ${PRESENCE_MAX} valid names`);
     }
     this.#watch = { presenceOf, onPresence, onTyping, onSent, onRead, onChanged, onGroupChanged, onMuteChanged, onSync };
@@ -82,23 +90,56 @@ export class Signals {
     return this.#unacknowledged;
   }
 
+  /**
+   * Adds a channel to every selection, until the undo or the end of the membership.
+   * @param {string} name
+   * @returns {(() => void) | undefined} the undo, or undefined if the selection has no room
+   */
+  watchChannel(name) {
+    const holders = this.#channels.get(name) ?? new Set();
+    if (holders.size === 0) {
+      if (this.#channels.size >= CHANNELS_MAX) return undefined;
+      this.#channels.set(name, holders);
+      this.#resendChannels();
+    }
+    const undo = () => {
+      if (!holders.delete(undo) || holders.size > 0 || this.#channels.get(name) !== holders) return;
+      this.#channels.delete(name);
+      this.#resendChannels();
+    };
+    holders.add(undo);
+    return undo;
+  }
+
+  /** The changes of one task share a selection, because its acknowledgement makes every list and watch catch up. */
+  #resendChannels() {
+    if (this.#channelsChanged) return;
+    this.#channelsChanged = this.#hasWatchedChannels = true;
+    queueMicrotask(() => {
+      this.#channelsChanged = false;
+      this.resend();
+    });
+  }
+
   resend() {
-    const { attached, supportsFormat14, supportsFormat15 } = this.#connection;
+    const { attached, supportsFormat14, supportsFormat15, supportsFormat18 } = this.#connection;
     const jobs = this.#onCancelledJob && supportsFormat14 ? { cancelled_jobs: true } : undefined;
-    if (!(this.#watch ?? jobs ?? this.#forLists) || !attached) return;
+    if (!(this.#watch || jobs || this.#forLists || this.#hasWatchedChannels) || !attached) return;
     const { onSent, onRead, onTyping, onChanged, onGroupChanged, onMuteChanged, presenceOf } = this.#watch ?? {};
     const changes = supportsFormat15 && (onChanged ?? onGroupChanged ?? onMuteChanged ?? this.#forLists) ? { changes: true } : undefined;
     const own = Boolean(onSent ?? onRead ?? this.#forLists);
     if (supportsQueues(attached)) {
       const typing = Boolean(onTyping ?? this.#forTypists);
-      this.#connection.send({ watch: { own_activity: own, typing, presence_of: presenceOf, ...jobs, ...changes } });
+      const channels = supportsFormat18 && this.#channels.size > 0 ? { channels: [...this.#channels.keys()] } : undefined;
+      this.#sent = { stream: attached, count: this.#sent.stream === attached ? this.#sent.count + 1 : 1 };
+      this.#connection.send({ watch: { own_activity: own, typing, presence_of: presenceOf, ...jobs, ...changes, ...channels } });
     } else {
       this.#report(new PeerLinkError("UPGRADE_PENDING", "the leader does not support signals", { hint: "upgrade all routers", retryable: true }));
     }
   }
 
   /** @param {Signal} signal */
-  receive({ sent, read, typing, presence, watching, cancelled_job: job, changed, group_changed: group, mute_changed: mute }) {
+  receive({ sent, read, typing, presence, watching, cancelled_job: job, changed, group_changed: group, mute_changed: mute, watch_ended: ended }) {
     const { onSent, onRead, onTyping, onPresence, onChanged, onGroupChanged, onMuteChanged, onSync } = this.#watch ?? {};
     if (sent && onSent) for (const index of sent.bodies.keys()) this.#notify(onSent, toContent(sent, index));
     if (read && onRead) this.#notify(onRead, { conversation: read.conversation, sequence: number(read.up_to_sequence) });
@@ -108,11 +149,21 @@ export class Signals {
       const state = /** @type {Presence["state"]} */ (presence.state?.replace("PRESENCE_", "") ?? "UNKNOWN");
       this.#notify(onPresence, { peer: presence.peer, state, lastSeen });
     }
-    if (changed && onChanged) this.#notify(onChanged, changed);
+    if (changed && onChanged) {
+      this.#notify(onChanged, { conversation: changed.conversation, ...(changed.last_sequence && { lastSequence: number(changed.last_sequence) }) });
+    }
     if (group && onGroupChanged) this.#notify(onGroupChanged, group);
     if (mute && onMuteChanged) this.#notify(onMuteChanged, mute);
     if (job) this.#onCancelledJob?.(`${job.queue}/${job.sequence}`);
-    if (watching) this.#unacknowledged = false;
+    if (ended) this.#channels.delete(ended.conversation);
+    if (watching) this.#onWatching();
     if (watching && onSync) this.#notify(onSync, undefined);
+  }
+
+  #onWatching() {
+    this.#unacknowledged = false;
+    if (this.#sent.count > 0) this.#sent.count--;
+    // The router has dropped signals, which may include the end of a watch. It reports that again for a new selection.
+    else if (this.#channels.size > 0) this.resend();
   }
 }

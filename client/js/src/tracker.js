@@ -125,18 +125,27 @@ export class Tracker {
   }
 
   /** @param {Waiter} waiter */
-  async #stateOf({ id, peer }) {
+  async #stateOf({ id, conversation, peer }) {
     /** @type {string | undefined} */
     let after;
     do {
       const { recipients, more, job } = await this.#http.status(id, { after, limit: 1_000 });
       if (job) return { ...recipients[0], job: true };
+      if (recipients.length === 0 && !after && (await this.#isChannel(conversation))) {
+        throw new PeerLinkError("NO_RECIPIENTS", `${id} is in a channel, so it has no recipients`, { hint: "use a group if you need receipts" });
+      }
       if (!peer && recipients.length !== 1) throw new TypeError(`${id} does not have exactly one recipient, so name a peer`);
       const found = recipients.find((recipient) => !peer || recipient.peer === peer);
       if (found) return found;
       after = more ? recipients.at(-1)?.peer : undefined;
     } while (after);
     throw new PeerLinkError("UNKNOWN_NAME", `${peer} is not a recipient of ${id}`, { hint: "list the recipients with http.status" });
+  }
+
+  /** @param {string} conversation */
+  async #isChannel(conversation) {
+    const info = await this.#http.group(conversation).catch((error) => (error.retryable ? Promise.reject(error) : undefined));
+    return Boolean(info?.channel);
   }
 }
 

@@ -53,7 +53,7 @@ import { reportUnknown } from "./unknown-options.js";
 /**
  * What a `notify` webhook posts: `to` has not confirmed `count` messages from `first_id` to `id`.
  * @typedef {{type: "unconfirmed", to: string, conversation: string, group?: string, id: string, first_id: string, count: number,
- *     sender: string, sent_at: string}} NotifyPayload
+ *     sender: string, sent_at: string, mentioned?: boolean}} NotifyPayload
  */
 
 /** @typedef {DeliverPayload | NotifyPayload | {type: "test"}} WebhookPayload the body of a post */

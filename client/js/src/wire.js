@@ -15,7 +15,7 @@
 /**
  * @typedef {{conversation: string, first_sequence: string, sender: string, group?: string, sent_at_ms: string, expires_at_ms: string,
  *     content_type?: string, headers?: {name: string, value?: string}[], in_reply_to?: string, bodies: string[], retracted?: boolean,
- *     edited_at_ms?: string}} Messages
+ *     edited_at_ms?: string, thread?: string, mentions?: string[]}} Messages
  */
 
 /**
@@ -40,9 +40,11 @@
  * @property {{peer: string, state?: string, last_seen_ms?: string}} [presence]
  * @property {object} [watching]
  * @property {{queue: string, sequence: string}} [cancelled_job]
- * @property {{conversation: string}} [changed]
+ * @property {{conversation: string, last_sequence?: string}} [changed]
  * @property {{conversation: string}} [group_changed]
  * @property {{conversation: string}} [mute_changed]
+ * @property {{messages: Messages[]}} [posted]
+ * @property {{conversation: string}} [watch_ended]
  */
 
 /** @typedef {{outcomes?: Outcomes, deliveries?: Deliveries, signal?: Signal}} Frame */

@@ -1,4 +1,4 @@
-// Queues, requests and chat against three real routers. The last test kills their leader.
+// Queues, requests, chat and channels against three real routers. The last test kills their leader.
 // Usage: node --experimental-websocket test/patterns.js LEADER_PID LEADER_URL FOLLOWER_URL...
 import assert from "node:assert/strict";
 import { test } from "node:test";
@@ -148,8 +148,50 @@ test("a second device sees its own activity, typing and presence", async (t) => 
   assert.equal((await phone.http.presence([bob.name])).peers[0].state, "UNKNOWN");
 });
 
-test("a worker and its requests survive a leader kill", async (t) => {
+async function channelOf(host, guest) {
+  const name = `${host.name}-channel`;
+  await host.http.createGroup(name, { channel: true });
+  await guest.http.ensureGroup(name, { channel: true });
+  return name;
+}
+
+test("a channel has threads and mentions, but no recipients", async (t) => {
+  const [host, guest] = [await peer(t, urls), await peer(t, urls.toReversed())];
+  const name = await channelOf(host, guest);
+  const list = guest.conversationList();
+  const listed = () => list.items.find((item) => item.name === name);
+  const [seen, ends] = [[], []];
+  const mentions = [guest.name];
+  await host.send(name, "before the watch");
+  const watch = await guest.watchChannel(name, (message) => seen.push([message.sequence, message.thread, message.mentions]), { onEnd: ({ code }) => ends.push(code) });
+
+  const root = await host.send(name, "question", { mentions: [guest.name, "nobody"] });
+  await host.stream(name, ["an", "swer"], { thread: root.sequence });
+  const last = await host.http.send(name, "more", { thread: 3, mentions });
+  const later = await host.schedule(name, "later", { delayMs: 3_600_000, thread: root.sequence, mentions });
+  await guest.http.mute(name, { except: "mentions" });
+  await assert.rejects(host.request(name, "anyone?"), { code: "NO_RECIPIENTS" });
+  await assert.rejects(host.track(root.id).delivered(guest.name), { code: "NO_RECIPIENTS" });
+
+  const ids = async (query) => (await guest.http.history(name, query)).messages.map(({ id }) => Number(id.split("/")[1]));
+  assert.deepEqual([await ids({ thread: "none" }), await ids({ thread: 2 }), await ids({ mentions: "me" })], [[1, 2], [3, 4], [2, 4]]);
+  assert.deepEqual((await host.http.scheduleStatus(later)).mentions, mentions);
+  await eventually(() => listed()?.unreadMentions === 2 && listed().mutedExcept === "mentions" && listed().channel);
+  await guest.markRead(last.id);
+  await eventually(() => listed().unread === 0 && listed().unreadMentions === 0);
+
+  await host.http.manage(name).remove(guest.name);
+  await eventually(() => ends.length > 0);
+  assert.deepEqual(seen, [[2, undefined, mentions], [3, 2, undefined], [4, 2, mentions]]);
+  assert.deepEqual([ends, watch.position], [["NOT_A_MEMBER"], 4]);
+  await assert.rejects(guest.watchChannel(name, () => {}), { code: "NOT_A_MEMBER" });
+});
+
+test("a worker, its requests and a watch survive a leader kill", async (t) => {
   const { sender, worker, name, errors } = await queueOf(t);
+  const channel = await channelOf(sender, worker);
+  const watched = [];
+  await worker.watchChannel(channel, ({ text }) => watched.push(text));
   const texts = Array.from({ length: 6 }, (_, index) => String(index));
   const calls = [];
   let syncs = 0;
@@ -157,6 +199,7 @@ test("a worker and its requests survive a leader kill", async (t) => {
   await eventually(() => syncs === 1);
   const handler = async (job) => {
     if (calls.push(job.text) === 3) process.kill(Number(leaderPid), "SIGKILL");
+    await sender.send(channel, job.text);
     await job.reply(`${job.text}!`);
   };
   const running = worker.queue(name).work(handler, { concurrency: 2 });
@@ -168,5 +211,6 @@ test("a worker and its requests survive a leader kill", async (t) => {
   assert.deepEqual([calls.sort(), errors], [texts, []]);
   assert.equal((await sender.queue(name).info()).confirmed_total, texts.length);
   assert.equal((await sender.http.request("GET", "/v1/pending")).waiting, 0);
-  await eventually(() => syncs >= 2);
+  await eventually(() => syncs >= 2 && watched.length >= texts.length);
+  assert.deepEqual(watched, (await sender.http.history(channel)).messages.map(({ text }) => text));
 });

@@ -9,9 +9,11 @@ import { number, toJson } from "../messages.js";
 /**
  * @typedef {object} Follower
  * @property {(conversation: string) => boolean} follows
- * @property {(message: import("../results.js").StoredMessage) => void} message
- * @property {(conversation: string) => void} changed its messages or its group may have changed
- * @property {(conversation: string) => void} retracted
+ * @property {(message: import("../results.js").StoredMessage) => void} [message] from the inbox, another client of this peer or a watch
+ * @property {(message: import("../results.js").StoredMessage) => void} [posted] from a watch only
+ * @property {(conversation: string) => void} [changed] its messages or its group may have changed
+ * @property {(conversation: string) => void} [retracted]
+ * @property {() => void} [watchEnded] the router no longer pushes the channel's messages
  * @property {(conversation: string) => void} [sentElsewhere] another client of this peer sent the messages that were just passed on
  * @property {(firstSequence: number) => void} [receipt]
  * @property {(mark: ReadMark) => void} [read]
@@ -22,7 +24,7 @@ import { number, toJson } from "../messages.js";
  * @property {() => void} close
  */
 
-/** Passes a session's events to its open timelines and conversation lists as they arrive, whatever the subscription's handler is doing. */
+/** Passes a session's events to its timelines, conversation lists and watches as they arrive, whatever the subscription's handler is doing. */
 export class Feed {
   /** @type {Set<Follower>} */
   #followers = new Set();
@@ -41,7 +43,7 @@ export class Feed {
       if (messages) this.#messages(messages);
       if (gap) this.#followers.forEach((follower) => follower.missed());
       if (receipt) this.#to(receipt, (follower) => follower.receipt?.(number(receipt.from_sequence)));
-      if (notice) this.#to(notice, (follower) => follower[notice.retraction ? "retracted" : "changed"](notice.conversation));
+      if (notice) this.#to(notice, (follower) => follower[notice.retraction ? "retracted" : "changed"]?.(notice.conversation));
     }
   }
 
@@ -50,7 +52,7 @@ export class Feed {
    * @param {string} conversation
    */
   sent(conversation) {
-    this.#to({ conversation }, (follower) => follower.changed(conversation));
+    this.#to({ conversation }, (follower) => follower.changed?.(conversation));
   }
 
   /** @param {ReadMark} mark */
@@ -67,20 +69,28 @@ export class Feed {
   }
 
   /** @param {import("../wire.js").Signal} signal */
-  #signal({ watching, sent, read, typing, changed, group_changed: group, mute_changed: mute }) {
+  #signal({ watching, sent, read, typing, changed, group_changed: group, mute_changed: mute, posted, watch_ended: ended }) {
     const change = changed ?? group;
     if (watching) this.#followers.forEach((follower) => follower.missed());
+    for (const run of posted?.messages ?? []) this.#messages(run, true);
+    if (ended) this.#to(ended, (follower) => follower.watchEnded?.());
     if (sent) this.#messages(sent);
     if (sent) this.#to(sent, (follower) => follower.sentElsewhere?.(sent.conversation));
     if (read) this.read({ conversation: read.conversation, sequence: number(read.up_to_sequence), state: "exact" });
     if (typing) this.#to(typing, (follower) => follower.typing?.(typing.peer, typing.stopped ?? false));
-    if (change) this.#to(change, (follower) => follower.changed(change.conversation));
+    if (change) this.#to(change, (follower) => follower.changed?.(change.conversation));
     if (mute) this.#to(mute, (follower) => follower.muteChanged?.(mute.conversation));
   }
 
-  /** @param {import("../wire.js").Messages} run */
-  #messages(run) {
-    this.#to(run, (follower) => run.bodies.forEach((_, index) => follower.message(toJson(run, index))));
+  /**
+   * @param {import("../wire.js").Messages} run
+   * @param {boolean} [isPosted]
+   */
+  #messages(run, isPosted = false) {
+    this.#to(run, (follower) => {
+      const pass = (isPosted && follower.posted) || follower.message;
+      if (pass) run.bodies.forEach((_, index) => pass(toJson(run, index)));
+    });
   }
 
   /**

@@ -1,0 +1,110 @@
+import { sleep } from "../../src/time.js";
+import { FakeCluster } from "./fake.js";
+
+/** Plays the channel "lobby" for the client of alice. It answers reads by itself, and sends only the signals that the test asks for. */
+export class FakeRoom {
+  cluster = new FakeCluster();
+  messages = [];
+  trimmed = 0;
+  readUpTo = 0;
+  /** The parameters of each read. */
+  requests = [];
+  /** How many of the next requests fail. */
+  failures = 0;
+  /** A page without replies ends after it has skipped this many. */
+  skippedMax = 4;
+  /** Delays a response after it has been computed. */
+  late = async () => {};
+  #running = 0;
+  /** The sequence of the changed message, for each revision. */
+  #changes = [];
+
+  static async open(t) {
+    const room = new FakeRoom();
+    room.cluster.attached.supported_format = 18;
+    room.client = await room.cluster.connect(t, { fetch: (url) => room.#fetch(url) });
+    const sockets = Object.getPrototypeOf(room.cluster.socket);
+    const { send } = sockets;
+    sockets.send = function (text) {
+      send.call(this, text);
+      if (JSON.parse(text).watch) queueMicrotask(() => this.push({ signal: { watching: {} } }));
+    };
+    return room;
+  }
+
+  get watched() {
+    return Boolean(this.cluster.socket.sent("watch").at(-1)?.channels);
+  }
+
+  /** Stores messages, and returns the sequence of the last. */
+  append(count, fields = {}) {
+    for (let added = 0; added < count; added++) {
+      const sequence = this.messages.length + 1;
+      this.messages.push({ id: `lobby/${sequence}`, sender: "bob", text: `text ${sequence}`, content_type: "text/plain", sent_at: new Date(sequence).toJSON(), ...fields });
+      if (fields.thread) this.change(fields.thread, { replies: (this.messages[fields.thread - 1].replies ?? 0) + 1, last_reply: sequence });
+    }
+    return this.messages.length;
+  }
+
+  change(sequence, fields) {
+    Object.assign(this.messages[sequence - 1], fields);
+    this.#changes.push(sequence);
+  }
+
+  signal(signal) {
+    this.cluster.socket.push({ signal });
+  }
+
+  push(...sequences) {
+    const messages = sequences.map((sequence) => {
+      const { sender, text, thread, mentions } = this.messages[sequence - 1];
+      return { conversation: "lobby", first_sequence: String(sequence), sender, sent_at_ms: String(sequence), bodies: [btoa(text)], thread: thread && String(thread), mentions };
+    });
+    this.signal({ posted: { messages } });
+  }
+
+  /** Waits until no read is under way. */
+  async settled() {
+    do await sleep(5);
+    while (this.#running > 0);
+  }
+
+  async #fetch({ pathname, searchParams: query }) {
+    if (this.failures > 0 && this.failures--) throw new TypeError("fetch failed");
+    this.requests.push(query);
+    const response = Response.json(this.#respond(pathname, query));
+    this.#running++;
+    await this.late();
+    this.#running--;
+    return response;
+  }
+
+  #respond(path, query) {
+    if (path.startsWith("/v1/groups/")) return { group: "lobby", channel: true, role: "member" };
+    if (path === "/v1/conversations") {
+      const unread = this.messages.length - this.readUpTo;
+      return { conversations: [{ conversation: "lobby", name: "lobby", read_up_to: this.readUpTo, unread }], more: false };
+    }
+    const state = { revision: `r${this.#changes.length}`, trimmed_up_to: this.trimmed };
+    if (path.endsWith("/messages")) return { ...this.#page(query), ...state };
+    const changed = new Set(this.#changes.slice(Number(query.get("since").slice(1))));
+    return { messages: [...changed].filter((sequence) => sequence > this.trimmed).map((sequence) => this.messages[sequence - 1]), more: false, ...state };
+  }
+
+  #page(query) {
+    const thread = query.get("thread");
+    const [first, last] = [Math.max(Number(query.get("after")), this.trimmed) + 1, Math.min(Number(query.get("before") ?? Infinity) - 1, this.messages.length)];
+    const sequences = Array.from({ length: Math.max(0, last - first + 1) }, (_, index) => (query.has("after") ? first + index : last - index));
+    const found = [];
+    let [skipped, next, more] = [0, 0, false];
+    for (const sequence of sequences) {
+      const matches = !thread || String(this.messages[sequence - 1].thread ?? "none") === thread;
+      more = skipped === this.skippedMax || (matches && found.length === Number(query.get("limit")));
+      if (more) break;
+      if (matches) found.push(sequence);
+      else if (thread === "none") skipped++;
+      next = sequence;
+    }
+    return { messages: found.sort((a, b) => a - b).map((sequence) => this.messages[sequence - 1]), more, next: more && thread ? next : undefined };
+  }
+}
