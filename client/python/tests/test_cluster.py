@@ -355,6 +355,43 @@ def test_the_other_calls_reach_their_routes(peer):
             call()
 
 
+def test_a_channel_has_threads_and_mentions_but_no_recipients(peer):
+    host, guest = peer("asker"), peer("helper")
+    host.create_group("forum", channel=True)
+    guest.ensure_group("forum", channel=True)
+    root = host.send("forum", "question", mentions=["helper", "nobody"])
+    host.stream("forum", ["an", "swer"], thread=1, mentions=["helper"])
+    host.schedule("forum", "later", 3600, thread=1, mentions=["helper"])
+    guest.mute("forum", except_mentions=True)
+
+    for refused in (lambda: host.request("forum", "anyone?"), lambda: host.track(root.id, peer="helper")):
+        with pytest.raises(PeerLinkError, match="NO_RECIPIENTS"):
+            refused()
+    with pytest.raises(TypeError):
+        host.send("forum", "x", mentions="helper")
+    [question] = guest.history("forum", thread="none")
+    assert (question.mentions, question.replies, question.last_reply, question.thread) == (["helper"], 1, 2, None)
+    assert [(each.text, each.thread) for each in guest.history("forum", thread=1)] == [("answer", 1)]
+    assert guest.history_page("forum", mentions="me", limit=1).next == 2
+    assert [(each["thread"], each["mentions"]) for each in host.scheduled()["scheduled"]] == [(1, ["helper"])]
+    [listed] = guest.conversations()["conversations"]
+    assert (listed["channel"], listed["unread_mentions"], listed["muted_except"]) == (True, 2, "mentions")
+    guest.mark_read("forum")
+    assert guest.conversations()["conversations"][0]["unread_mentions"] == 0
+
+    seen = []
+    watching = background(guest.watch, "forum", lambda message: seen.append(message.text), after=1)
+    eventually(lambda: seen)
+    host.send("forum", "live")
+    eventually(lambda: len(seen) == 2)
+    host.remove_member("forum", "helper")
+    with pytest.raises(PeerLinkError, match="NOT_A_MEMBER"):
+        watching.result(60)
+    with pytest.raises(PeerLinkError, match="NOT_A_MEMBER"):
+        guest.watch("forum", print)
+    assert seen == ["answer", "live"]
+
+
 def test_a_back_end_suspends_a_user_and_manages_groups(peer):
     api = peer("shop-api")
     with Client(URLS, os.environ["OPERATOR_TOKEN"]) as operator:
@@ -387,12 +424,21 @@ def test_a_back_end_suspends_a_user_and_manages_groups(peer):
     api.delete_group("order-2", history=True)
     assert api.history("order-2") == []
 
+    assert api.put_group("shop", "order-3", members=[name], pair=True)["pair"]
+    assert api.put_group("shop", "shop-news", channel=True)["channel"]
+
 
 def test_nothing_is_lost_or_doubled_across_a_leader_kill(peer):
     sender, receiver = peer("sender"), peer("receiver")
     received = []
     listening = background(receiver.listen, lambda message: received.append(message.text))
     sent = []
+    sender.create_group("ticker", channel=True)
+    receiver.join("ticker")
+    watched = []
+    watching = background(receiver.watch, "ticker", lambda message: watched.append(message.text), after=0)
+    sender.send("ticker", "before")
+    eventually(lambda: watched)
 
     while not Path("leader-killed").exists():
         sent.append(sender.send("receiver", str(len(sent))).id)
@@ -402,8 +448,12 @@ def test_nothing_is_lost_or_doubled_across_a_leader_kill(peer):
         sent.append(sender.send("receiver", str(len(sent))).id)
 
     eventually(lambda: state(sender, sent[-1]) == "DELIVERED")
+    sender.send("ticker", "after")
+    eventually(lambda: len(watched) == 2)
     receiver.stop()
     listening.result(60)
+    watching.result(60)
+    assert watched == ["before", "after"]
     assert sent == [f"receiver~sender/{number + 1}" for number in range(len(sent))]
     assert received == [str(number) for number in range(len(sent))]
 

@@ -3,7 +3,7 @@
 import asyncio
 import ssl
 import uuid
-from collections.abc import Awaitable, Callable, Sequence
+from collections.abc import Awaitable, Callable, Mapping, Sequence
 from dataclasses import replace
 from typing import Self
 from urllib.parse import urlsplit
@@ -21,6 +21,7 @@ from ._messages import MessageCalls
 from ._stores import FollowStore
 from ._transport import Settings, Transport
 from ._types import Job, Json, Message
+from ._watcher import Watcher, starting_points
 from ._worker import Worker
 from .events import Event
 
@@ -64,7 +65,7 @@ class AsyncClient(MessageCalls, ChatCalls, GroupCalls, AccountCalls, BackEndCall
         await self._transport.close()
 
     def stop(self) -> None:
-        """Makes `listen`, `work` and `follow` return once their running handlers have finished. Any thread may call it.
+        """Makes `listen`, `work`, `watch` and `follow` return once their running handlers have finished. Any thread may call it.
 
         They can then be called again. If none is running, the stop applies to the next call.
         """
@@ -125,6 +126,27 @@ class AsyncClient(MessageCalls, ChatCalls, GroupCalls, AccountCalls, BackEndCall
         if limit is not None and not 0 < limit <= 365 * 86_400:
             raise ValueError("time_limit must be positive and at most 365 days")
         await self._consume(lambda consumer: Worker(consumer, queue, handler, limit, instance).run(concurrency))
+
+    async def watch(
+        self,
+        channels: str | Sequence[str],
+        handler: Callable[[Message], object],
+        *,
+        after: int | Mapping[str, int] | None = None,
+        on_end: Callable[[str], object] | None = None,
+    ) -> None:
+        """Handles the messages of up to 100 channels until `stop`: one at a time, once, and in order within a channel.
+
+        `after` is the number of the last message that the program has, for all channels or by name. By default, a channel starts
+        after its last message. The call waits out outages, and reads from the history what it has missed. If the handler
+        raises, so does this call. The end of a membership raises NOT_A_MEMBER, unless `on_end` takes the channel's name; the
+        call then continues while it has other channels.
+        """
+        ended = None if on_end is None else on_event_loop(on_end)
+        await self._watch(starting_points(channels, after), on_event_loop(handler), ended)
+
+    async def _watch(self, starts: dict[str, int | None], handler: Attempt[Message], on_end: Attempt[str] | None) -> None:
+        await self._consume(lambda consumer: Watcher(consumer, handler, on_end).run(starts))
 
     async def follow(
         self, issuer: str, store: FollowStore, handler: Callable[[Event], object], *, until_caught_up: bool = False

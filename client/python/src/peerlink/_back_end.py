@@ -61,16 +61,20 @@ class BackEndCalls:
         announcements: bool = False,
         title: str | None = None,
         retention: Retention | None = None,
+        channel: bool = False,
+        pair: bool = False,
     ) -> results.PutGroupResult:
         """Creates a private group unless the issuer already manages it, and adds up to 1,000 users by subject or peer name.
 
         The settings apply only to a new group. The back end is not a member, but has an owner's rights in the calls for groups.
+        `channel` creates a channel, and `pair` a room for two. An existing group of another kind then gives GROUP_EXISTS.
         """
+        settings = group_settings(None, None if channel else history, announcements, title, retention)
         return await self._transport.typed(
             results.PutGroupResult,
             "PUT",
             f"/issuers/{segment(issuer)}/groups/{segment(name)}",
-            fields={"members": members, **group_settings(None, history, announcements, title, retention)},
+            fields={"members": members, **settings, "channel": channel or None, "pair": pair or None},
             repeatable=True,
         )
 

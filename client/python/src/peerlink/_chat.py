@@ -2,6 +2,7 @@
 
 from datetime import UTC, datetime, timedelta
 from functools import partial
+from typing import Literal
 
 from ._durations import Duration, seconds
 from ._errors import PeerLinkError
@@ -21,26 +22,55 @@ class ChatCalls:
     _transport: Transport
 
     async def history(
-        self, name: str, *, before: int | None = None, limit: int | None = None, after: int | None = None, states: bool = False
+        self,
+        name: str,
+        *,
+        before: int | None = None,
+        limit: int | None = None,
+        after: int | None = None,
+        states: bool = False,
+        thread: int | Literal["none"] | None = None,
+        mentions: Literal["me"] | None = None,
     ) -> list[Message]:
-        """Returns the latest messages, or the first ones `after` a number, oldest first: `limit` of them, or else one page."""
+        """Returns the latest messages, or the first ones `after` a number, oldest first: `limit` of them, or else one page.
+
+        `thread` selects the replies to the root with that number, or with "none" the messages that are not replies.
+        `mentions="me"` selects the messages that mention this peer or reply to its messages.
+        """
         messages: list[Message] = []
         while True:
             size = limit and min(limit - len(messages), PAGE_MAX)
-            page = await self.history_page(name, before=before, after=after, limit=size, states=states)
+            page = await self.history_page(
+                name, before=before, after=after, limit=size, states=states, thread=thread, mentions=mentions
+            )
             messages = page.messages + messages if after is None else messages + page.messages
-            if not limit or len(messages) >= limit or not page.more or not page.messages:
+            if len(messages) >= (limit or 1) or not page.more or not (page.messages or page.next):
                 return messages
             if after is None:
-                before = messages[0].sequence
+                before = page.next or messages[0].sequence
             else:
-                after = messages[-1].sequence
+                after = page.next or messages[-1].sequence
 
     async def history_page(
-        self, name: str, *, before: int | None = None, limit: int | None = None, after: int | None = None, states: bool = False
+        self,
+        name: str,
+        *,
+        before: int | None = None,
+        limit: int | None = None,
+        after: int | None = None,
+        states: bool = False,
+        thread: int | Literal["none"] | None = None,
+        mentions: Literal["me"] | None = None,
     ) -> Page:
         """Like `history`, but returns one page with its revision, which is empty until every router runs version 0.4.0."""
-        query = {"before": before, "after": after, "limit": limit, "states": states or None}
+        query = {
+            "before": before,
+            "after": after,
+            "limit": limit,
+            "states": states or None,
+            "thread": thread,
+            "mentions": mentions,
+        }
         return Page._of(await self._transport.request("GET", f"/conversations/{segment(name)}/messages", query=query))
 
     async def message(self, id: str, *, states: bool = False) -> Message:
@@ -48,7 +78,7 @@ class ChatCalls:
         return Message._of(await self._transport.request("GET", message_path(id), query={"states": states or None}))
 
     async def changes(self, name: str, since: str, *, limit: int | None = None) -> Page:
-        """Returns the messages that were retracted, edited or reacted to since a revision. After REVISION_EXPIRED, reload."""
+        """Returns the messages retracted, edited, reacted to or replied to since a revision. After REVISION_EXPIRED, reload."""
         query = {"since": since, "limit": limit}
         return Page._of(await self._transport.request("GET", f"/conversations/{segment(name)}/changes", query=query))
 
@@ -81,11 +111,14 @@ class ChatCalls:
         query = {"all": "true" if all else None}
         await self._transport.request("DELETE", _reaction_path(id, key), query=query, repeatable=True)
 
-    async def mute(self, name: str, *, until: Duration | datetime | None = None) -> None:
-        """Stops the posts of `notify` webhooks for a conversation: for a duration, until a time, or until `unmute`."""
+    async def mute(self, name: str, *, until: Duration | datetime | None = None, except_mentions: bool = False) -> None:
+        """Stops the posts of `notify` webhooks for a conversation: for a duration, until a time, or until `unmute`.
+
+        With `except_mentions`, mentions and replies to this peer's messages still cause posts.
+        """
         if until is not None and not isinstance(until, datetime):
             until = datetime.now(UTC) + timedelta(seconds=seconds(until))
-        fields = {"until": until and until.astimezone(UTC).isoformat()}
+        fields = {"until": until and until.astimezone(UTC).isoformat(), "except": "mentions" if except_mentions else None}
         await self._transport.request("PUT", f"/conversations/{segment(name)}/mute", fields=fields, repeatable=True)
 
     async def unmute(self, name: str) -> None:

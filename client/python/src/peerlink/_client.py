@@ -5,7 +5,7 @@ import atexit
 import contextlib
 import functools
 import ssl
-from collections.abc import Callable, Coroutine, Iterable, Sequence
+from collections.abc import Callable, Coroutine, Iterable, Mapping, Sequence
 from concurrent.futures import CancelledError, Future
 from typing import Any, Concatenate, ParamSpec, Self, TypeVar
 
@@ -17,6 +17,7 @@ from ._loop_thread import LoopThread
 from ._messages import Headers
 from ._stores import FollowStore
 from ._types import Job, Json, Message, Sent
+from ._watcher import starting_points
 from .events import Event
 
 P = ParamSpec("P")
@@ -56,7 +57,7 @@ class Client:
         self._loop.close(self._async.close())
 
     def stop(self) -> None:
-        """Makes `listen`, `work` and `follow` return once their running handlers have finished. A signal handler may call it."""
+        """Makes `listen`, `work`, `watch` and `follow` return after their running handlers. A signal handler may call it."""
         self._async.stop()
 
     def listen(
@@ -84,6 +85,19 @@ class Client:
         with HandlerThreads(concurrency) as threads:
             self._serve(functools.partial(self._async._work, queue, threads.wrap(handler), concurrency, time_limit, instance))
 
+    def watch(
+        self,
+        channels: str | Sequence[str],
+        handler: Callable[[Message], object],
+        *,
+        after: int | Mapping[str, int] | None = None,
+        on_end: Callable[[str], object] | None = None,
+    ) -> None:
+        """Like `AsyncClient.watch`. The handlers run on another thread. Ctrl-C stops the client, and is raised afterwards."""
+        with HandlerThreads(1) as thread:
+            ended = None if on_end is None else thread.wrap(on_end)
+            self._serve(functools.partial(self._async._watch, starting_points(channels, after), thread.wrap(handler), ended))
+
     def follow(
         self, issuer: str, store: FollowStore, handler: Callable[[Event], object], *, until_caught_up: bool = False
     ) -> None:
@@ -102,6 +116,8 @@ class Client:
         in_reply_to: str | None = None,
         receipts: bool = True,
         idempotency_key: str | None = None,
+        thread: int | None = None,
+        mentions: Sequence[str] = (),
     ) -> Sent:
         """Like `AsyncClient.stream`. The calling thread iterates over the chunks. To abort the stream, let them raise."""
         relay = ChunkRelay()
@@ -115,6 +131,8 @@ class Client:
                 in_reply_to=in_reply_to,
                 receipts=receipts,
                 idempotency_key=idempotency_key,
+                thread=thread,
+                mentions=mentions,
             )
         )
         return relay.pass_on(chunks, running)

@@ -57,10 +57,14 @@ class GroupCalls:
         announcements: bool = False,
         title: str | None = None,
         retention: Retention | None = None,
+        channel: bool = False,
     ) -> None:
-        """Creates a group with this peer as its owner. Fails with GROUP_EXISTS."""
-        settings = group_settings(private, history, announcements, title, retention)
-        await self._transport.request("POST", "/groups", fields={"name": name, **settings})
+        """Creates a group with this peer as its owner. Fails with GROUP_EXISTS.
+
+        The messages of a `channel` have no recipients, and its history is always shared.
+        """
+        settings = group_settings(private, None if channel else history, announcements, title, retention)
+        await self._transport.request("POST", "/groups", fields={"name": name, **settings, "channel": channel or None})
 
     async def ensure_group(
         self,
@@ -71,9 +75,11 @@ class GroupCalls:
         announcements: bool = False,
         title: str | None = None,
         retention: Retention | None = None,
+        channel: bool = False,
     ) -> None:
-        """Creates the group, or joins it if it exists. An existing group keeps its settings."""
-        await self._ensure("/groups", name, group_settings(private, history, announcements, title, retention))
+        """Creates the group, or joins it if it exists. An existing group keeps its settings and its kind."""
+        settings = group_settings(private, None if channel else history, announcements, title, retention)
+        await self._ensure("/groups", name, {**settings, "channel": channel or None})
 
     async def create_queue(
         self,

@@ -4,7 +4,7 @@ import asyncio
 import json
 import time
 import uuid
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Mapping, Sequence
 from datetime import datetime
 from functools import partial
 from typing import Any, Literal
@@ -38,6 +38,15 @@ def encode(body: Body) -> tuple[bytes, str]:
     if isinstance(body, bytes):
         return body, "application/octet-stream"
     return json.dumps(body, ensure_ascii=False, allow_nan=False).encode(), "application/json"
+
+
+def _labels(thread: int | None, mentions: Sequence[str]) -> Json:
+    """Returns the parameters for a thread and mentions. Older routers refuse them even if they are empty."""
+    if isinstance(mentions, str):
+        raise TypeError("mentions must be a list of names, not a string")
+    if any(not name or "," in name for name in mentions):
+        raise PeerLinkError("BAD_MENTIONS", "a mention is not a name", "pass each peer's name as its own element")
+    return {"thread": thread, "mentions": ",".join(mentions) or None}
 
 
 class MessageCalls:
@@ -76,16 +85,20 @@ class MessageCalls:
         receipts: bool = True,
         idempotency_key: str | None = None,
         order_key: str | None = None,
+        thread: int | None = None,
+        mentions: Sequence[str] = (),
     ) -> Sent:
         """Sends to a peer, a group or a queue, and returns once a majority of routers have stored the message.
 
-        Jobs with the same `order_key` are leased one at a time, oldest first.
+        Jobs with the same `order_key` are leased one at a time, oldest first. `thread` replies in the thread of the message
+        with that number. `mentions` has up to 50 peer names.
         """
         query = {
             "ttl": duration(ttl),
             "in_reply_to": in_reply_to,
             "receipts": None if receipts else "none",
             "order_key": order_key,
+            **_labels(thread, mentions),
         }
         sent = await self._submit(to, body, query, headers, content_type, idempotency_key)
         return Sent(sent["id"], sent["recipients"])
@@ -101,6 +114,8 @@ class MessageCalls:
         in_reply_to: str | None = None,
         receipts: bool = True,
         idempotency_key: str | None = None,
+        thread: int | None = None,
+        mentions: Sequence[str] = (),
     ) -> Sent:
         """Sends one message whose text grows chunk by chunk, and returns once its last edit is stored.
 
@@ -109,6 +124,7 @@ class MessageCalls:
         chunk, a repeat rewrites the same message, and the earlier attempt stops with STREAM_SUPERSEDED.
         """
         query = {"ttl": duration(ttl), "in_reply_to": in_reply_to, "receipts": None if receipts else "none"}
+        query |= _labels(thread, mentions)
         key = str(uuid.uuid4()) if idempotency_key is None else idempotency_key
 
         async def send(text: bytes, type: str) -> Sent:
@@ -133,12 +149,14 @@ class MessageCalls:
         ttl: Duration | None = None,
         idempotency_key: str | None = None,
         order_key: str | None = None,
+        thread: int | None = None,
+        mentions: Sequence[str] = (),
     ) -> Scheduled:
         """Sends after a duration, or at a time. A time without a zone is local, and one in the past means now."""
         if isinstance(when, datetime) and when.timestamp() < time.time():
             LOG.warning("%s is in the past, so the message to %s is sent now", when.astimezone().isoformat(), to)
         due = {"at": when.astimezone().isoformat()} if isinstance(when, datetime) else {"delay": duration(when)}
-        query = {**due, "ttl": duration(ttl), "order_key": order_key}
+        query = {**due, "ttl": duration(ttl), "order_key": order_key, **_labels(thread, mentions)}
         accepted = await self._submit(to, body, query, headers, content_type, idempotency_key)
         due_at = datetime.fromisoformat(accepted["due_at"])
         return Scheduled(
@@ -156,8 +174,13 @@ class MessageCalls:
         idempotency_key: str | None = None,
         order_key: str | None = None,
     ) -> Message:
-        """Sends a message and returns its reply, or raises `NoReplyError`. The timeout is also the time to live."""
+        """Sends a message and returns its reply, or raises `NoReplyError`. The timeout is also the time to live.
+
+        A channel refuses a request with NO_RECIPIENTS.
+        """
         query = {"ttl": duration(max(seconds(timeout), 1)), "receipts": "none", "order_key": order_key}
+        # A send that asks for a delivery is refused by a channel. This one does not wait for it.
+        query |= {"wait": "delivered", "timeout": "0s"}
         id = (await self._submit(to, body, query, headers, content_type, idempotency_key))["id"]
         deadline = time.monotonic() + seconds(timeout)
         answer: Json = {"state": "SENT"}
@@ -211,14 +234,29 @@ class MessageCalls:
         """Waits until a message has reached a state for `peer`, or for its only recipient. For a job, it waits for any worker.
 
         Fails with MESSAGE_FAILED, MESSAGE_EXPIRED, MESSAGE_CANCELLED, RECIPIENT_LEFT or TIMEOUT, and with UNKNOWN_NAME if the
-        peer is not a recipient. It polls the status, and waits out outages.
+        peer is not a recipient, or NO_RECIPIENTS in a channel. It polls the status, and waits out outages.
         """
         if until not in ("DELIVERED", "READ"):
             raise ValueError(f"until must be DELIVERED or READ, not {until!r}")
         limit = None if timeout is None else seconds(timeout)
         if limit is not None and limit <= 0:
             raise ValueError("timeout must be positive")
-        return await wait_for_state(lambda after: self.status(id, after=after), id, until, peer, limit)
+        return await wait_for_state(partial(self._recipients, id), id, until, peer, limit)
+
+    async def _recipients(self, id: str, after: str | None) -> Status:
+        status = await self.status(id, after=after)
+        if not status.recipients and not status.job and after is None and await self._is_channel(id.rpartition("/")[0]):
+            message = f"{id} is in a channel, so it has no recipients"
+            raise PeerLinkError("NO_RECIPIENTS", message, "use a group if you need receipts")
+        return status
+
+    async def _is_channel(self, name: str) -> bool:
+        try:
+            return bool((await self._transport.request("GET", f"/groups/{segment(name)}")).get("channel"))
+        except PeerLinkError as error:
+            if error.retryable:
+                raise
+            return False
 
     async def cancel(self, id: str) -> Status:
         """Cancels a message or a job for the recipients that have not confirmed it."""
@@ -229,7 +267,7 @@ class MessageCalls:
         return Status._of(await self._transport.request("DELETE", message_path(id), repeatable=True))
 
     async def mark_read(self, name: str, *, up_to: int | None = None) -> None:
-        """Marks the confirmed messages of a conversation as read."""
+        """Marks the confirmed messages of a conversation as read. In a channel, the default is its last message."""
         await self._transport.request("POST", f"/conversations/{segment(name)}/read", fields={"up_to": up_to}, repeatable=True)
 
     async def cancel_schedule(self, to: str, schedule: str) -> None:

@@ -21,6 +21,8 @@ T = TypeVar("T")
 _CONNECT_SECONDS = 2.0
 # A router that knows no leader retries for 10 s before it responds.
 _RESPONSE_SECONDS = 12.0
+# A router writes to an event stream every 20 s.
+_STREAM_SILENCE_SECONDS = 45.0
 _NOT_SENT = (httpx.ConnectError, httpx.ConnectTimeout, httpx.PoolTimeout)
 
 
@@ -117,7 +119,28 @@ class Transport:
         """Like `request`, for a response that a TypedDict describes. Nothing is checked, so a newer router may add to it."""
         return cast(T, await self.request(method, path, **options))
 
-    async def _send(self, request: httpx.Request, router: str) -> httpx.Response:
+    async def open_stream(self, path: str, query: Json, token: Callable[[], str]) -> httpx.Response:
+        """Asks the current router once for a stream of events. The caller must close the response."""
+        router = self.settings.urls[self.current]
+        request = self._http.build_request(
+            "GET",
+            _url(f"{router}/v1{path}", query),
+            headers=_headers({"Accept": "text/event-stream"}, token()),
+            timeout=httpx.Timeout(_STREAM_SILENCE_SECONDS, connect=_CONNECT_SECONDS),
+        )
+        response = await self._send(request, router, stream=True)
+        if response.is_success and response.headers.get("Content-Type", "").startswith("text/event-stream"):
+            return response
+        try:
+            await response.aread()
+        except (httpx.RequestError, ssl.SSLError) as broken:
+            raise PeerLinkError("UNAVAILABLE", f"{router}: {broken!r}", "check the routers", True) from None
+        finally:
+            await response.aclose()
+        _result(response)
+        raise _error(response.status_code, None)
+
+    async def _send(self, request: httpx.Request, router: str, *, stream: bool = False) -> httpx.Response:
         handshake_failed = False
 
         async def trace(event: str, _: object) -> None:
@@ -126,7 +149,7 @@ class Transport:
 
         request.extensions = {**request.extensions, "trace": trace}
         try:
-            return await self._http.send(request)
+            return await self._http.send(request, stream=stream)
         except httpx.LocalProtocolError as invalid:
             # The cause may quote the token.
             raise ValueError(f"a header or the token is not valid in HTTP ({type(invalid).__name__})") from None

@@ -27,7 +27,8 @@ class Message:
 
     Only the history and its changes have `reactions`. On request, `states` counts the recipients of this peer's messages.
     A `withheld` message was edited after this peer left its group, and has an empty body. An `imported` one has its
-    original `sent_at`. `version` is the highest version that an edit has named.
+    original `sent_at`. `version` is the highest version that an edit has named. A reply has its root's number as
+    `thread`. In the history and its changes, a root counts its `replies`, and `last_reply` is the number of the last.
     """
 
     id: str
@@ -49,6 +50,10 @@ class Message:
     withheld: bool = field(default=False, kw_only=True)
     imported: bool = field(default=False, kw_only=True)
     version: int = field(default=0, kw_only=True)
+    thread: int | None = field(default=None, kw_only=True)
+    mentions: list[str] = field(default_factory=list, kw_only=True)
+    replies: int = field(default=0, kw_only=True)
+    last_reply: int | None = field(default=None, kw_only=True)
 
     @property
     def sequence(self) -> int:
@@ -81,22 +86,30 @@ class Message:
             reactions=[Reaction(each["key"], each["count"], each["mine"]) for each in item.get("reactions", [])],
             states=item.get("states", {}),
             order_key=item.get("order_key"),
+            thread=item.get("thread"),
+            mentions=item.get("mentions", []),
+            replies=item.get("replies", 0),
+            last_reply=item.get("last_reply"),
         )
 
 
 @dataclass(frozen=True)
 class Page:
-    """A page of messages or changes. Pass `revision` to `changes`. No message up to `trimmed_up_to` is stored any longer."""
+    """A page of messages or changes. Pass `revision` to `changes`. No message up to `trimmed_up_to` is stored any longer.
+
+    A page that `thread` or `mentions` selected can be empty although it has `more`. Pass its `next` as `before` or `after`.
+    """
 
     messages: list[Message]
     more: bool
     revision: str
     trimmed_up_to: int
+    next: int | None = field(default=None, kw_only=True)
 
     @classmethod
     def _of(cls, page: Json) -> Self:
         messages = [Message._of(each) for each in page["messages"]]
-        return cls(messages, page["more"], page.get("revision") or "", page.get("trimmed_up_to", 0))
+        return cls(messages, page["more"], page.get("revision") or "", page.get("trimmed_up_to", 0), next=page.get("next"))
 
 
 @dataclass(frozen=True)

@@ -16,7 +16,7 @@ class NewMessage:
 
 @dataclass(frozen=True)
 class ChangedMessage:
-    """A message that was reported before has been edited, retracted or reacted to."""
+    """A message that was reported before has been edited, retracted, reacted to or replied to."""
 
     group: str
     message: Message
