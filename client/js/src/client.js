@@ -428,6 +428,7 @@ export class PeerLinkClient {
       feed: this.#feed,
       readMarks: this.#readMarks,
       sendBatch: this.#sendBatch.bind(this),
+      watchChannel: (name) => this.#signals.watchChannel(name),
       requireOpen: this.#requireOpen.bind(this),
       timeoutMs: limitsOf(this.#options).requestTimeoutMs,
       stalled: (error) => {

@@ -16,6 +16,7 @@ import { useEffect, useInsertionEffect, useRef, useState, useSyncExternalStore }
  * @property {boolean} hasOlder
  * @property {boolean} hasNewer
  * @property {number} trimmedUpTo
+ * @property {string | undefined} anchor the id of the message at which the last jump arrived
  */
 
 /**
@@ -28,7 +29,7 @@ import { useEffect, useInsertionEffect, useRef, useState, useSyncExternalStore }
  */
 
 /** @type {TimelineSnapshot} */
-const NO_TIMELINE = { timeline: undefined, items: [], loaded: false, error: undefined, typists: [], hasOlder: false, hasNewer: false, trimmedUpTo: 0 };
+const NO_TIMELINE = { timeline: undefined, items: [], loaded: false, error: undefined, typists: [], hasOlder: false, hasNewer: false, trimmedUpTo: 0, anchor: undefined };
 /** @type {ConversationListSnapshot} */
 const NO_LIST = { list: undefined, items: [], loaded: false, error: undefined, hasMore: false };
 const subscribeToNothing = () => () => {};
@@ -44,18 +45,18 @@ const snapshots = new WeakMap();
  * it open, so that its pending messages outlive the component. On a server, and without a source, the snapshot is empty.
  * @param {Timeline | PeerLinkClient | null | undefined} source
  * @param {string} [name] with a client: the peer or the group
- * @param {TimelineOptions} [options] with a client. They apply when the timeline opens. A message or an edit goes to the `send` or `edit`
- *     of the render in which it was written.
+ * @param {TimelineOptions} [options] with a client. They apply when the timeline opens, and another `thread` opens another timeline. A
+ *     message or an edit goes to the `send` or `edit` of the render in which it was written.
  * @returns {TimelineSnapshot}
  */
 export function useTimeline(source, name, options = {}) {
   const client = source && "timeline" in source && name ? source : undefined;
-  const opened = useOpened(client, name, (from) => from.timeline(name ?? "", options));
+  const opened = useOpened(client, `${name} ${options.thread}`, (from) => from.timeline(name ?? "", options));
   // This kind of effect runs before any other, which may send.
   useInsertionEffect(() => opened?.replaceFunctions({ send: options.send, edit: options.edit }));
   return useSnapshot(source && "items" in source ? source : opened, NO_TIMELINE, (timeline) => {
-    const { items, loaded, error, typists, hasOlder, hasNewer, trimmedUpTo } = timeline;
-    return { timeline, items, loaded, error, typists, hasOlder, hasNewer, trimmedUpTo };
+    const { items, loaded, error, typists, hasOlder, hasNewer, trimmedUpTo, anchor } = timeline;
+    return { timeline, items, loaded, error, typists, hasOlder, hasNewer, trimmedUpTo, anchor };
   });
 }
 
@@ -89,7 +90,7 @@ function useLatest(value) {
  * Opens a list in an effect, because React may discard a render without cleaning up.
  * @template {{close: () => void}} L
  * @param {PeerLinkClient | undefined} client
- * @param {string | undefined} name
+ * @param {string | undefined} name another name opens another list
  * @param {(client: PeerLinkClient) => L} open
  */
 function useOpened(client, name, open) {

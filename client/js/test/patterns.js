@@ -187,6 +187,30 @@ test("a channel has threads and mentions, but no recipients", async (t) => {
   await assert.rejects(guest.watchChannel(name, () => {}), { code: "NOT_A_MEMBER" });
 });
 
+test("timelines follow a channel, one thread and the rest, and open at the first unread message", async (t) => {
+  const token = await register(urls);
+  const [host, guest, phone] = [await peer(t, urls), await peer(t, urls.toReversed(), { token }), await peer(t, urls, { token })];
+  const marks = [];
+  await new Promise((onSync) => phone.watch({ onRead: ({ sequence }) => marks.push(sequence), onSync }));
+  const name = await channelOf(host, guest);
+  const sent = await Promise.all(Array.from({ length: 8 }, (_, index) => host.send(name, `text ${index + 1}`)));
+  await guest.markRead(sent[3].id);
+  const all = guest.timeline(name, { around: "unread", maxMessages: 4 });
+  const [rest, thread] = [guest.timeline(name, { thread: "none" }), host.timeline(name, { thread: 2 })];
+  const list = guest.conversationList();
+  const shown = ({ items }) => items.map(({ sequence }) => sequence).join();
+  await eventually(() => all.anchor === sent[4].id && shown(all) === "3,4,5,6" && all.hasNewer);
+  await all.loadAround(`${name}/999`);
+  assert.deepEqual([shown(all), all.error], ["5,6,7,8", undefined]);
+
+  await thread.send("first", { mentions: [guest.name] });
+  await guest.send(name, "second", { thread: 9 });
+  await eventually(() => shown(thread) === "9,10" && shown(all) === "7,8,9,10" && rest.items[1]?.replies === 2 && list.items[0].unreadMentions === 1);
+  assert.equal(shown(rest), "1,2,3,4,5,6,7,8");
+  rest.subscribe(() => rest.markRead());
+  await eventually(() => marks.includes(10) && list.items[0].unreadMentions === 0);
+});
+
 test("a worker, its requests and a watch survive a leader kill", async (t) => {
   const { sender, worker, name, errors } = await queueOf(t);
   const channel = await channelOf(sender, worker);

@@ -6,6 +6,7 @@ import renderer from "react-test-renderer";
 import { useConversationList, useTimeline } from "../src/react.js";
 import { eventually } from "./support/fake.js";
 import { connected } from "./support/lists.js";
+import { FakeRoom } from "./support/room.js";
 
 globalThis.IS_REACT_ACT_ENVIRONMENT = true;
 
@@ -103,3 +104,21 @@ for (const [hook, useList] of Object.entries(hooks)) {
     });
   }
 }
+
+test("another thread opens another timeline, and a jump shows its anchor", async (t) => {
+  const room = await FakeRoom.open(t);
+  room.append(2);
+  room.append(2, { thread: 1 });
+  const { render, renders } = mount(t, useChat);
+  const shows = async (options, ids) => {
+    const first = renders.length;
+    await render({ client: room.client, name: "lobby", options });
+    await eventually(() => renders.at(-1).loaded);
+    assert.deepEqual(renders.at(-1).items.map(({ id }) => id), ids);
+    assert.ok(renders.slice(first).every(({ items }) => items.every(({ id }) => ids.includes(id))), "no render shows the previous thread");
+  };
+
+  await shows({ thread: "none" }, ["lobby/1", "lobby/2"]);
+  await shows({ thread: 1, around: "lobby/4" }, ["lobby/3", "lobby/4"]);
+  assert.equal(renders.at(-1).anchor, "lobby/4");
+});

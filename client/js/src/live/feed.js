@@ -13,6 +13,7 @@ import { number, toJson } from "../messages.js";
  * @property {(message: import("../results.js").StoredMessage) => void} [posted] from a watch only
  * @property {(conversation: string) => void} [changed] its messages or its group may have changed
  * @property {(conversation: string) => void} [retracted]
+ * @property {() => void} [unwatched] the conversation is a channel, and has new messages that the router did not push
  * @property {() => void} [watchEnded] the router no longer pushes the channel's messages
  * @property {(conversation: string) => void} [sentElsewhere] another client of this peer sent the messages that were just passed on
  * @property {(firstSequence: number) => void} [receipt]
@@ -78,6 +79,7 @@ export class Feed {
     if (sent) this.#to(sent, (follower) => follower.sentElsewhere?.(sent.conversation));
     if (read) this.read({ conversation: read.conversation, sequence: number(read.up_to_sequence), state: "exact" });
     if (typing) this.#to(typing, (follower) => follower.typing?.(typing.peer, typing.stopped ?? false));
+    if (changed?.last_sequence) this.#to(changed, (follower) => follower.unwatched?.());
     if (change) this.#to(change, (follower) => follower.changed?.(change.conversation));
     if (mute) this.#to(mute, (follower) => follower.muteChanged?.(mute.conversation));
   }

@@ -10,8 +10,8 @@ import { isRateLimit } from "./repeated-calls.js";
  * A message that is not SENT yet. With `error`, it waits for `retry` or `discard`, unless the timeline `repeats` it after the outage.
  * It has `waitingUntil` while it waits for a rate limit.
  * @typedef {{key: string, pending: true, sender: string, sentAt: Date, body: Uint8Array, text: string, contentType: string,
- *     headers: Record<string, string>, inReplyTo: string | undefined, error: PeerLinkError | undefined, repeats: boolean,
- *     waitingUntil?: Date}} PendingMessage
+ *     headers: Record<string, string>, inReplyTo: string | undefined, thread?: number, mentions?: string[],
+ *     error: PeerLinkError | undefined, repeats: boolean, waitingUntil?: Date}} PendingMessage
  */
 
 /**
@@ -122,7 +122,8 @@ export class PendingSends {
     const idempotencyKey = options.idempotencyKey ?? (keyed ? key : undefined);
     // The interrupted sends go first, so that this one cannot overtake them.
     this.resume();
-    return this.#enqueue({ key, body: request.send.bodies[0], options: { ...options, contentType, idempotencyKey }, at: Date.now(), after });
+    const { bodies, mentions } = request.send;
+    return this.#enqueue({ key, body: bodies[0], options: { ...options, mentions, contentType, idempotencyKey }, at: Date.now(), after });
   }
 
   /** @param {string} key */
@@ -236,7 +237,7 @@ export class PendingSends {
     for (const other of this.#entries.values()) other.draft.after = Math.max(other.draft.after, sent.sequence);
     const content = { content_type: message.contentType, headers: message.headers, in_reply_to: message.inReplyTo, body_base64: draft.body };
     const group = sent.conversation.includes("~") ? undefined : to;
-    accepted({ id: sent.id, sender, group, sent_at: sent.sentAt.toJSON(), expires_at: "", ...content });
+    accepted({ id: sent.id, sender, group, sent_at: sent.sentAt.toJSON(), expires_at: "", ...content, thread: message.thread, mentions: message.mentions });
     entry.settle?.(sent);
   }
 
@@ -246,10 +247,10 @@ export class PendingSends {
    */
   #put(draft, error) {
     const { key, at, options } = draft;
-    const { headers = {}, inReplyTo } = options;
+    const { headers = {}, inReplyTo, thread, mentions } = options;
     const contentType = options.contentType || "text/plain; charset=utf-8";
     const body = fromBase64(draft.body);
-    const content = { body, text: decodeText(body, contentType), contentType, headers, inReplyTo };
+    const content = { body, text: decodeText(body, contentType), contentType, headers, inReplyTo, ...(thread && { thread }), ...(mentions && { mentions: [...mentions] }) };
     /** @type {PendingMessage} */
     const message = { key, pending: true, sender: this.#host.self, sentAt: new Date(at), ...content, error, repeats: isRepeatable(draft, error) };
     /** @type {Entry} */

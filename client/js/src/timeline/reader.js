@@ -1,4 +1,7 @@
-import { PeerLinkError } from "../errors.js";
+import { isTransient, PeerLinkError } from "../errors.js";
+import { parseId } from "../messages.js";
+
+/** @typedef {{to: number | "unread"}} Jump `to` is a sequence */
 
 const PAGE = 50;
 const PAGE_MAX = 1_000;
@@ -9,6 +12,10 @@ const CHANGE_PAGES_MAX = 3;
 export class HistoryReader {
   /** @type {string | null | undefined} undefined until the window is loaded, and null before cluster format 15 */
   revision;
+  /** @type {Jump | undefined} where the next catch-up moves the window. Replacing it discards the pages that are under way for it. */
+  jump;
+  /** @type {string | undefined} the id of the message at which the last jump arrived */
+  anchor;
   #http;
   #name;
   #window;
@@ -24,14 +31,25 @@ export class HistoryReader {
     this.#window = window;
   }
 
-  /** @param {number} rereadFrom the first message to read again for its states */
+  /**
+   * Returns false if the window needs another catch-up.
+   * @param {number} rereadFrom the first message to read again for its states
+   */
   async catchUp(rereadFrom) {
     const window = this.#window;
     try {
+      while (this.jump) {
+        const { lastLive } = window;
+        // A jump drops the live messages that arrive meanwhile, and does not look for hidden replies.
+        if (await this.#tryJump(this.jump)) return window.hasNewer || (window.lastLive === lastLive && window.thread !== "none");
+      }
+      const end = window.thread === "none" && !window.hasNewer ? await this.#lastSequence() : 0;
       if (!this.revision || !(await this.#update(rereadFrom))) {
         await this.#reload(window.hasNewer ? window.last + 1 : undefined, window.entries.length + PAGE);
       }
       if (window.entries.length === 0 && (window.hasOlder || window.hasNewer)) await this.newest();
+      window.hiddenUpTo = Math.max(window.hiddenUpTo, end);
+      return true;
     } catch (error) {
       if (hasCode(error, "UNKNOWN_CONVERSATION")) {
         this.revision = undefined;
@@ -45,7 +63,7 @@ export class HistoryReader {
   async older() {
     const { first: before, hasOlder, capacity } = this.#window;
     if (!hasOlder || before === 0) return;
-    const page = await this.#http.history(this.#name, { before, limit: Math.min(PAGE, capacity), states: this.revision ? true : undefined });
+    const page = await this.#page({ before, limit: Math.min(PAGE, capacity), states: this.revision ? true : undefined });
     // Live messages may have pushed the first one out.
     if (this.#window.first === before) this.#window.prepend(page);
   }
@@ -54,13 +72,71 @@ export class HistoryReader {
     const { verified: after, entries, hasNewer, capacity } = this.#window;
     if (!hasNewer) return;
     if (!this.revision) return this.newest();
-    const page = await this.#http.history(this.#name, { after, limit: Math.min(PAGE, capacity), states: true });
+    const page = await this.#page({ after, limit: Math.min(PAGE, capacity), states: true });
     this.#window.hasNewer = page.more;
     this.#window.replaceAfter(after, page, entries);
   }
 
   newest() {
     return this.#reload(undefined, PAGE);
+  }
+
+  /**
+   * Reads a page of the window's thread. It continues after empty pages, so only the last page can be empty.
+   * @param {import("../http.js").HistoryQuery} query
+   */
+  async #page(query) {
+    const { thread } = this.#window;
+    const direction = query.after === undefined ? "before" : "after";
+    let page = await this.#http.history(this.#name, { ...query, thread });
+    while (page.messages.length === 0 && page.next) page = await this.#http.history(this.#name, { ...query, thread, [direction]: page.next });
+    return page;
+  }
+
+  async #lastSequence() {
+    const [last] = (await this.#http.history(this.#name, { limit: 1 })).messages;
+    return last ? parseId(last.id).sequence : 0;
+  }
+
+  /**
+   * Returns false if the jump was replaced or cancelled, and leaves the window as it was. After a temporary failure, the jump stays due.
+   * @param {Jump} jump
+   */
+  async #tryJump(jump) {
+    try {
+      const target = jump.to === "unread" ? await this.#firstUnread() : jump.to;
+      const { older, newer } = await this.#pagesAround(target);
+      if (this.jump !== jump) return false;
+      this.jump = undefined;
+      this.#window.moveTo(older, newer);
+      // The earlier of the two revisions, so that the next catch-up covers a change between the reads.
+      this.revision = newer.revision ?? null;
+      this.anchor = target === undefined ? undefined : (newer.messages[0] ?? older.messages.at(-1))?.id;
+      return true;
+    } catch (error) {
+      if (this.jump !== jump) return false;
+      if (!isTransient(error)) this.jump = undefined;
+      throw error;
+    }
+  }
+
+  /** Returns the sequence after the read mark, or undefined if nothing is unread. */
+  async #firstUnread() {
+    for (let after; ; ) {
+      const { conversations, cursor } = await this.#http.conversations({ after, limit: PAGE_MAX });
+      const found = conversations.find(({ name }) => name === this.#name);
+      if (found || !cursor) return found?.unread ? found.read_up_to + 1 : undefined;
+      after = cursor;
+    }
+  }
+
+  /** @param {number | undefined} target undefined for the end of the conversation */
+  async #pagesAround(target) {
+    const count = Math.min(PAGE, this.#window.capacity);
+    const beyondTheEnd = (/** @type {unknown} */ error) => (hasCode(error, "BAD_ID") ? undefined : Promise.reject(error));
+    const newer = target ? await this.#page({ after: target - 1, limit: Math.ceil(count / 2), states: true }).catch(beyondTheEnd) : undefined;
+    const older = await this.#page({ before: newer && target, limit: Math.max(1, count - (newer?.messages.length ?? 0)), states: true });
+    return { older, newer: newer ?? { ...older, messages: [], more: false } };
   }
 
   /**
@@ -74,7 +150,7 @@ export class HistoryReader {
     try {
       for (let after = Math.min(window.verified, rereadFrom - 1); ; after = window.verified) {
         const asked = window.entries;
-        const page = await this.#http.history(this.#name, { ...query, after });
+        const page = await this.#page({ ...query, after });
         window.replaceAfter(after, page, asked);
         if (!page.more) return page.revision === this.revision || (await this.#readChanges());
         // Nothing of the old window is left, so the rest of the backlog can be skipped.
@@ -104,8 +180,8 @@ export class HistoryReader {
     const window = this.#window;
     const asked = window.entries;
     const query = { before, limit: Math.min(count, window.capacity) };
-    const page = await this.#http.history(this.#name, { ...query, states: this.revision === null ? undefined : true }).catch((error) => {
-      if (isUnsupported(error)) return this.#http.history(this.#name, query);
+    const page = await this.#page({ ...query, states: this.revision === null ? undefined : true }).catch((error) => {
+      if (isUnsupported(error)) return this.#page(query);
       throw error;
     });
     window.hasOlder = page.more;

@@ -5,7 +5,7 @@ import { retryAfterMs } from "../time.js";
 
 /**
  * @typedef {{to: string, text: string, body: Uint8Array, contentType: string, headers: Record<string, string>,
- *     inReplyTo: string | undefined, idempotencyKey: string, signal: AbortSignal}} RelayedSend
+ *     inReplyTo: string | undefined, thread?: number, mentions?: string[], idempotencyKey: string, signal: AbortSignal}} RelayedSend
  */
 
 /** @typedef {{id: string, text: string, body: Uint8Array, version?: number, signal: AbortSignal}} RelayedEdit */

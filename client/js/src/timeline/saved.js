@@ -11,7 +11,7 @@ const FORMAT = 1;
 
 /**
  * @param {string | null | undefined} saved
- * @param {string} owner the peer and the conversation
+ * @param {string} owner the peer, the conversation and the thread
  * @returns {SavedState | undefined}
  */
 export function parseSaved(saved, owner) {

@@ -20,7 +20,10 @@ import { Writer } from "./writer.js";
 
 /**
  * @typedef {object} TimelineOptions
- * @property {string | null} [saved] a result of `save`; one of another peer, conversation or format is ignored
+ * @property {string | null} [saved] a result of `save`; one of another peer, conversation, thread or format is ignored
+ * @property {import("./window.js").Thread} [thread] shows only the replies to the root with this sequence, and sends into its thread.
+ *     "none" shows only the messages that are not replies.
+ * @property {string} [around] opens at the message with this id, or with "unread" at the first unread one
  * @property {number} [maxMessages] how many messages the list holds, up to 1,000
  * @property {number} [refreshMs] the longest time between two reads, which find what no signal reports, such as trimming
  * @property {number} [streamSilenceMs] how long an open stream may go without an edit until it counts as interrupted
@@ -37,6 +40,7 @@ import { Writer } from "./writer.js";
  * @property {import("../read-marks.js").ReadMarks} readMarks
  * @property {(sends: Iterable<ReturnType<typeof import("../messages.js").sendRequest>>) => Promise<Sent>[]} sendBatch sends one or more
  *     of the first messages
+ * @property {(name: string) => (() => void) | undefined} watchChannel returns its undo, unless the client watches too many channels
  * @property {() => void} requireOpen throws once the client has begun to close
  * @property {number} timeoutMs
  * @property {(error: PeerLinkError) => void} stalled
@@ -61,6 +65,10 @@ export class Timeline {
   /** @type {Observed<TimelineItem>} */
   #observed;
   #unfollow;
+  /** @type {(() => void) | undefined} present while the router pushes the channel's messages */
+  #unwatch;
+  /** Whether `loadNewest` was called after the last `loadAround`. */
+  #wantsNewest = false;
   /** The states may be outdated from this sequence on. */
   #statesFrom = 0;
   #refreshTimer;
@@ -73,10 +81,12 @@ export class Timeline {
    * @param {string} name
    * @param {TimelineOptions} options
    */
-  constructor(host, name, { saved, maxMessages = 200, refreshMs = 60_000, streamSilenceMs = 30_000, typing, send, edit, ...unknown }) {
+  constructor(host, name, { saved, thread, around, maxMessages = 200, refreshMs = 60_000, streamSilenceMs = 30_000, typing, send, edit, ...unknown }) {
     reportUnknown("timeline", unknown);
     /** @readonly */
     this.name = name.toLowerCase();
+    /** @readonly */
+    this.thread = thread === undefined || thread === "none" ? thread : positive("thread", thread, Number.MAX_SAFE_INTEGER);
     this.#host = host;
     this.#conversations = [this.name, [host.self, this.name].sort().join("~")];
     positive("refreshMs", refreshMs);
@@ -85,12 +95,13 @@ export class Timeline {
     this.#streams = new SilentStreams(positive("streamSilenceMs", streamSilenceMs), changed);
     this.#observed = new Observed({
       items: () => this.#items(),
-      status: () => [this.loaded, this.hasOlder, this.hasNewer, this.trimmedUpTo, this.error?.code, this.typists],
+      status: () => [this.loaded, this.hasOlder, this.hasNewer, this.trimmedUpTo, this.error?.code, this.typists, this.anchor, this.#window.hiddenUpTo],
       notify: host.notify,
     });
-    this.#window = new MessageWindow(positive("maxMessages", maxMessages, 1_000), state?.window);
+    this.#window = new MessageWindow(positive("maxMessages", maxMessages, 1_000), thread, state?.window);
     this.#reader = new HistoryReader(host.http, this.name, this.#window);
     this.#reader.revision = state?.revision;
+    if (around !== undefined) this.#reader.jump = this.#initialJump(around);
     this.#reads = new Reads({ catchUp: () => this.#catchUp(), ended: () => this.#afterRead() });
     const writer = (this.#writer = new Writer(host, this.name, { send, edit }));
     const readSoon = () => this.#reads.catchUpSoon();
@@ -123,9 +134,14 @@ export class Timeline {
     return this.#window.hasOlder;
   }
 
-  /** True if older pages have pushed the newest messages out of the list. */
+  /** True if a jump or older pages have pushed the newest messages out of the list. */
   get hasNewer() {
     return this.#window.hasNewer;
+  }
+
+  /** The id of the message at which the last `loadAround` or the option `around` arrived, so that a view can scroll to it. */
+  get anchor() {
+    return this.#reader.anchor;
   }
 
   /** The routers have deleted the messages up to this sequence. */
@@ -158,8 +174,9 @@ export class Timeline {
     this.#requireOpen();
     void this.loadNewest();
     this.#typing.sent();
+    const thread = options.thread ?? (this.thread === "none" ? undefined : this.thread);
     // A cluster without revisions may also be too old for idempotency keys.
-    return this.#sends.add(content, options, { after: this.#window.last, keyed: this.#reader.revision !== null || this.#writer.relay.send !== undefined });
+    return this.#sends.add(content, { ...options, thread }, { after: this.#window.last, keyed: this.#reader.revision !== null || this.#writer.relay.send !== undefined });
   }
 
   /**
@@ -224,12 +241,17 @@ export class Timeline {
     this.#writer.replaceRelay({ send, edit });
   }
 
-  /** Marks the messages up to the newest shown one as read, as soon as they are confirmed. A repeated call costs nothing. */
+  /**
+   * Marks the messages up to the newest shown one as read, as soon as they are confirmed. A repeated call costs nothing. A conversation has
+   * one read mark, so it also covers the earlier messages that `thread` hides. At the end of a room without replies, it covers all replies.
+   */
   markRead() {
-    const { entries, hasOlder } = this.#window;
+    const { entries, hasOlder, hasNewer, hiddenUpTo } = this.#window;
+    if (entries.length === 0 || this.#closed) return;
     // This peer's own message needs a mark only for the sake of earlier ones.
-    const message = (entries.filter((entry) => entry.message.sender !== this.#host.self).at(-1) ?? (hasOlder ? entries[0] : undefined))?.message;
-    if (message && !this.#closed) this.#host.readMarks.see(message.conversation, message.sequence);
+    const shown = entries.filter((entry) => entry.message.sender !== this.#host.self).at(-1) ?? (hasOlder ? entries[0] : undefined);
+    const sequence = Math.max(shown?.sequence ?? 0, hasNewer ? 0 : hiddenUpTo);
+    if (sequence > 0) this.#host.readMarks.see(entries[0].message.conversation, sequence);
   }
 
   /**
@@ -248,8 +270,23 @@ export class Timeline {
     if (this.hasNewer) await this.#page("newer");
   }
 
+  /** Returns to the end of the conversation, and cancels a jump that is under way. */
   async loadNewest() {
+    this.#wantsNewest = true;
+    this.#reader.jump = this.#reader.anchor = undefined;
+    this.#observed.changed();
     if (this.hasNewer) await this.#page("newest");
+  }
+
+  /**
+   * Replaces the list with the messages around one, and sets `anchor`. If that message is trimmed or hidden, the list opens at the next one.
+   * A later call replaces this one.
+   * @param {string} id a message's id, or "unread" for the first unread message; if there is none, the list opens at its end
+   */
+  async loadAround(id) {
+    this.#reader.jump = this.#jumpTo(id);
+    this.#wantsNewest = false;
+    await this.#reads.catchUp();
   }
 
   /** Catches up now. */
@@ -279,12 +316,13 @@ export class Timeline {
   close() {
     this.#closed = true;
     this.#unfollow();
+    this.#unwatch?.();
     for (const part of [this.#observed, this.#reads, this.#writer, this.#typing, this.#streams]) part.close();
     clearInterval(this.#refreshTimer);
   }
 
   get #owner() {
-    return `${this.#host.self} ${this.name}`;
+    return `${this.#host.self} ${this.name}${this.thread === undefined ? "" : ` ${this.thread}`}`;
   }
 
   #items() {
@@ -302,6 +340,12 @@ export class Timeline {
         this.#addLive(message);
       },
       changed: readSoon,
+      // Only this signal shows that the conversation is a channel. Without room for a watch, it keeps the list current by itself.
+      unwatched: () => void (this.#unwatch ??= this.#host.watchChannel(this.name)),
+      watchEnded: () => {
+        this.#unwatch = undefined;
+        readSoon();
+      },
       sentElsewhere: readSoon,
       receipt: (firstSequence) => {
         this.#statesFrom = Math.min(this.#statesFrom, firstSequence);
@@ -330,11 +374,34 @@ export class Timeline {
   /** @param {import("./changes.js").Change} change */
   #change(change) {
     this.#requireOpen();
-    const { conversation, sequence } = parseId(change.id);
-    if (!this.#conversations.includes(conversation)) {
-      throw new PeerLinkError("BAD_ID", `${change.id} is not in the conversation with ${this.name}`, { hint: "use the id of one of the timeline's items" });
-    }
+    const { conversation, sequence } = this.#parseOwnId(change.id);
     return this.#changes.add({ ...change, id: `${conversation}/${sequence}` });
+  }
+
+  /** @param {string} id */
+  #parseOwnId(id) {
+    const parsed = parseId(id);
+    if (!this.#conversations.includes(parsed.conversation)) {
+      throw new PeerLinkError("BAD_ID", `${id} is not in the conversation with ${this.name}`, { hint: "use the id of one of the timeline's items" });
+    }
+    return parsed;
+  }
+
+  /**
+   * @param {string} id
+   * @returns {import("./reader.js").Jump}
+   */
+  #jumpTo(id) {
+    return { to: id === "unread" ? id : this.#parseOwnId(id).sequence };
+  }
+
+  /** @param {string} around */
+  #initialJump(around) {
+    try {
+      return this.#jumpTo(around);
+    } catch (cause) {
+      throw new RangeError(`around must be "unread" or the id of a message in the conversation with ${this.name}`, { cause });
+    }
   }
 
   /** @param {string} key */
@@ -345,15 +412,17 @@ export class Timeline {
 
   /** @param {import("../results.js").StoredMessage} message */
   #addLive(message) {
-    const before = this.#window.entries;
+    const { entries, hiddenUpTo } = this.#window;
     if (this.#window.addLive(message) || !this.loaded) this.#reads.catchUpSoon();
-    if (this.#window.entries !== before) this.#observed.changed();
+    if (this.#window.entries !== entries || this.#window.hiddenUpTo !== hiddenUpTo) this.#observed.changed();
   }
 
   #catchUp() {
     const outdated = this.#window.entries.find(({ message }) => message.sequence >= this.#statesFrom && this.#mayAdvance(message));
     this.#statesFrom = Infinity;
-    return this.#changes.during(() => this.#reader.catchUp(outdated?.sequence ?? Infinity));
+    return this.#changes.during(async () => {
+      if (!(await this.#reader.catchUp(outdated?.sequence ?? Infinity))) this.#reads.catchUpSoon();
+    });
   }
 
   #afterRead() {
@@ -373,6 +442,7 @@ export class Timeline {
   /** @param {"older" | "newer" | "newest"} direction */
   #page(direction) {
     return this.#reads.page(direction, async () => {
+      if (direction === "newest" && !this.#wantsNewest) return;
       await this.#reader[direction]();
       // Live messages were ignored while the page was under way.
       if (direction !== "older" && !this.hasNewer) this.#reads.catchUpSoon();

@@ -12,6 +12,7 @@ import { streamState } from "../stream.js";
  *     stream?: import("../stream.js").StreamState | "interrupted"}} TimelineMessage
  */
 
+/** @typedef {number | "none"} Thread the sequence of a thread's root, or "none" for the messages that are not replies */
 /** @typedef {{sequence: number, json: StoredMessage, message: TimelineMessage}} Entry */
 /** @typedef {{messages: StoredMessage[], verified: number, trimmedUpTo: number, hasOlder: boolean, hasNewer: boolean}} SavedWindow */
 
@@ -19,7 +20,7 @@ const BODY_BYTES_MAX = 16 << 20;
 
 /**
  * A bounded range of a conversation. Up to `verified`, it holds what the history returned. Later messages arrived live: they may be
- * outdated or have gaps between them, so the next read replaces them.
+ * outdated or have gaps between them, so the next read replaces them. With a thread, it holds only the messages that this selects.
  */
 export class MessageWindow {
   /** @type {Entry[]} oldest first; the array is replaced on every change */
@@ -28,13 +29,19 @@ export class MessageWindow {
   trimmedUpTo = 0;
   hasOlder = false;
   hasNewer = false;
+  /** The highest sequence that has arrived live, even if the window did not take it. */
+  lastLive = 0;
+  /** In a room without replies: no message after the entries and up to this sequence belongs into the window. */
+  hiddenUpTo = 0;
 
   /**
    * @param {number} capacity
+   * @param {Thread | undefined} thread
    * @param {SavedWindow} [saved]
    */
-  constructor(capacity, saved) {
+  constructor(capacity, thread, saved) {
     this.capacity = capacity;
+    this.thread = thread;
     if (!saved) return;
     const { messages, verified, trimmedUpTo, hasOlder, hasNewer } = saved;
     Object.assign(this, { verified, trimmedUpTo, hasOlder, hasNewer });
@@ -61,10 +68,26 @@ export class MessageWindow {
    */
   addLive(json) {
     const { sequence } = parseId(json.id);
+    const known = this.thread === undefined ? this.last : Math.max(this.last, this.lastLive, this.hiddenUpTo);
+    this.lastLive = Math.max(this.lastLive, sequence);
     if (this.hasNewer || sequence <= this.verified || this.entries.some((entry) => entry.sequence === sequence)) return false;
-    const leavesGap = sequence > this.last + 1;
-    this.#fit([...this.entries, entryOf(json)]);
-    return leavesGap;
+    if (this.thread === "none" && sequence === this.hiddenUpTo + 1) this.hiddenUpTo = sequence;
+    if (this.thread === undefined || this.thread === (json.thread ?? "none")) this.#fit([...this.entries, entryOf(json)]);
+    return sequence > known + 1;
+  }
+
+  /**
+   * Replaces all messages with two adjacent pages.
+   * @param {HistoryPage} older `more` refers to earlier messages
+   * @param {HistoryPage} newer `more` refers to later messages
+   */
+  moveTo(older, newer) {
+    this.hasOlder = older.more;
+    this.hasNewer = newer.more;
+    const entries = [...older.messages, ...newer.messages].map((json) => entryOf(json));
+    this.verified = entries.at(-1)?.sequence ?? 0;
+    this.#fit(entries);
+    this.#trim(older);
   }
 
   /**

@@ -49,8 +49,9 @@ export class Writer {
   send(line) {
     const [{ draft, message, relay }] = line;
     if (!relay.send) return this.#host.sendBatch(this.#requests(line));
-    const { text, body, contentType, headers, inReplyTo } = message;
-    return [relaySend(relay.send, { to: this.#to, text, body, contentType, headers, inReplyTo, idempotencyKey: draft.options.idempotencyKey ?? draft.key }, this.#host)];
+    const { text, body, contentType, headers, inReplyTo, thread, mentions } = message;
+    const content = { text, body, contentType, headers, inReplyTo, ...(thread && { thread }), ...(mentions && { mentions }) };
+    return [relaySend(relay.send, { to: this.#to, ...content, idempotencyKey: draft.options.idempotencyKey ?? draft.key }, this.#host)];
   }
 
   /**
