@@ -1,5 +1,6 @@
 package io.peerlink.integration.web;
 
+import static io.peerlink.testing.Timeouts.LONG_PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.peerlink.cli.local.LocalRouter;
@@ -157,7 +158,8 @@ final class JavaScriptClientIT {
         ProcessBuilder shell = new ProcessBuilder("bash", "-c", script);
         shell.environment().put("PACKAGE", PACKAGE.toString());
         shell.environment().put("npm_config_update_notifier", "false");
-        return CommandResult.run(shell, directory, new byte[0]).assertStatus(0).output();
+        CommandResult result = CommandResult.run(shell, directory, new byte[0], LONG_PATIENCE);
+        return result.assertStatus(0).output();
     }
 
     private static String url(LocalRouter router) {
