@@ -20,3 +20,6 @@ with Client(sys.argv[1]) as old:
     assert received == [message.text for message in old.history("club")] == ["edited", "last"]
     assert old.conversations()["conversations"][0]["unread"] == 2
     assert old.members("club")["members"][0]["peer"] == "editor"
+    old.join("hall")
+    old.send("hall", "hello")
+    assert [message.text for message in old.history("hall")][:2] == ["root", "reply"]

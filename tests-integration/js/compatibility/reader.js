@@ -32,4 +32,8 @@ const stored = (await old.http.history("club")).messages.map((message) => messag
 assert.deepEqual(stored, received);
 assert.equal((await old.http.conversations()).conversations[0].unread, 2);
 assert.equal((await old.http.members("club")).members[0].peer, "editor");
+await old.http.joinGroup("hall");
+await old.send("hall", "hello");
+const channel = (await old.http.history("hall")).messages.map((message) => message.text);
+assert.deepEqual(channel.slice(0, 2), ["root", "reply"]);
 process.exit(0);

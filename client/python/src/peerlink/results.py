@@ -272,6 +272,8 @@ class ListedGroup(TypedDict):
     title: NotRequired[str]
     retention_ms: NotRequired[int]
     managed_by: NotRequired[str | None]
+    channel: NotRequired[bool]
+    pair: NotRequired[bool]
 
 
 class GroupPage(TypedDict):

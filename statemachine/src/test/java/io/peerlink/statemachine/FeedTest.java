@@ -110,9 +110,13 @@ final class FeedTest {
         TimelineView.Revision before = feed().entry("shop", "a").revision();
 
         assertThat(listedAfter(OutboxCommands.eraseSelf("ann"))).contains("a");
-        assertThat(scenario.view().timelines().changes("api", "a", before, 10))
-                .as("the reader must reload")
-                .isEmpty();
+        assertThat(scenario.view()
+                        .timelines()
+                        .changes("api", "a", before, 10)
+                        .orElseThrow()
+                        .messages())
+                .singleElement()
+                .matches(message -> message.content().retracted());
     }
 
     @Test

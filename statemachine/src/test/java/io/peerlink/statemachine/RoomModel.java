@@ -23,7 +23,7 @@ final class RoomModel {
 
     static final class Message {
         long sequence;
-        String sender;
+        String sender = "";
         long thread;
         boolean stored = true;
         /** The members at the time of the send. */
@@ -120,7 +120,7 @@ final class RoomModel {
     }
 
     long unreadMentions(String member) {
-        long after = Math.max(members.get(member), readMarks.getOrDefault(member, 0L));
+        long after = Math.max(members.getOrDefault(member, 0L), readMarks.getOrDefault(member, 0L));
         return sequences(member, Filter.MENTIONS).stream()
                 .filter(sequence -> sequence > after)
                 .count();

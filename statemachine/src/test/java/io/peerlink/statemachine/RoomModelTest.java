@@ -41,7 +41,6 @@ final class RoomModelTest {
         this.scenario = scenario.peers(peers.toArray(String[]::new));
         scenario.execute(OWNER, Commands.createGroup("team"), RoomCommands.createChannel("hall"));
         rooms.forEach(room -> room.members.put(OWNER, 0L));
-        peers.forEach(peer -> blockers.put(peer, new TreeSet<>()));
     }
 
     static LongStream seeds() {
@@ -71,6 +70,10 @@ final class RoomModelTest {
         return values.get(random.nextInt(values.size()));
     }
 
+    private Set<String> blockersOf(String sender) {
+        return blockers.computeIfAbsent(sender, any -> new TreeSet<>());
+    }
+
     private void act(RoomModel room, String peer) {
         int choice = random.nextInt(100);
         if (choice < 10 || (choice < 40 && !room.members.containsKey(peer))) {
@@ -93,7 +96,7 @@ final class RoomModelTest {
         List<String> mentions =
                 peers.stream().filter(peer -> random.nextInt(4) == 0).sorted().toList();
         RequestResult result = scenario.executeOne(sender, reply(room.name, thread, mentions.toArray(String[]::new)));
-        room.send(sender, thread, mentions, blockers.get(sender))
+        room.send(sender, thread, mentions, blockersOf(sender))
                 .ifPresentOrElse(
                         refusal -> assertThat(result).isEqualTo(refused(refusal)),
                         () -> assertThat(result).isInstanceOf(RequestResult.Sent.class));
@@ -111,7 +114,7 @@ final class RoomModelTest {
     private void toggleBlock(String peer, String sender) {
         if (!peer.equals(sender)) {
             boolean blocks =
-                    !blockers.get(sender).remove(peer) && blockers.get(sender).add(peer);
+                    !blockersOf(sender).remove(peer) && blockersOf(sender).add(peer);
             scenario.execute(peer, Commands.setBlocked(sender, blocks));
         }
     }

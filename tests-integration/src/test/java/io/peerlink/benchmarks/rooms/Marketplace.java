@@ -1,12 +1,12 @@
 package io.peerlink.benchmarks.rooms;
 
+import static io.peerlink.benchmarks.rooms.Calls.as;
+import static io.peerlink.benchmarks.rooms.Calls.inParallel;
+
 import com.google.protobuf.ByteString;
 import io.grpc.Grpc;
 import io.grpc.InsecureChannelCredentials;
 import io.grpc.ManagedChannel;
-import io.grpc.Metadata;
-import io.grpc.stub.AbstractStub;
-import io.grpc.stub.MetadataUtils;
 import io.peerlink.cli.local.LocalCluster;
 import io.peerlink.cli.local.LocalRouter;
 import io.peerlink.cli.local.RouterPlacement;
@@ -25,24 +25,16 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.IntConsumer;
 
 /** One router with a managed group for each order. Every group has two users and one message. One seller is in 10,000 of them. */
 final class Marketplace implements AutoCloseable {
     static final int SELLER_GROUPS = 10_000;
 
     private static final int GROUPS_PER_USER = 20;
-    private static final int CALLERS = 128;
     private static final int PAGE = 20;
     private static final String SELLER = "seller";
 
@@ -185,29 +177,6 @@ final class Marketplace implements AutoCloseable {
                 .filter(line -> line.startsWith("VmHWM:"))
                 .mapToLong(line -> Long.parseLong(line.replaceAll("[^0-9]", "")) / 1_024)
                 .sum();
-    }
-
-    private static <S extends AbstractStub<S>> S as(String token, S stub) {
-        Metadata headers = new Metadata();
-        headers.put(Metadata.Key.of("authorization", Metadata.ASCII_STRING_MARSHALLER), "Bearer " + token);
-        return stub.withInterceptors(MetadataUtils.newAttachHeadersInterceptor(headers));
-    }
-
-    private static void inParallel(int count, IntConsumer call) throws InterruptedException, ExecutionException {
-        AtomicInteger next = new AtomicInteger();
-        Callable<Object> caller = Executors.callable(() -> {
-            for (int number = next.getAndIncrement(); number < count; number = next.getAndIncrement()) {
-                call.accept(number);
-            }
-        });
-        ExecutorService threads = Executors.newFixedThreadPool(CALLERS);
-        try {
-            for (Future<Object> finished : threads.invokeAll(Collections.nCopies(CALLERS, caller))) {
-                finished.get();
-            }
-        } finally {
-            threads.shutdownNow();
-        }
     }
 
     @Override

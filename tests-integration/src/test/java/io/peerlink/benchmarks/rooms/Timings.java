@@ -11,7 +11,15 @@ final class Timings {
     void add(Runnable call) {
         long start = System.nanoTime();
         call.run();
-        nanos.add(System.nanoTime() - start);
+        addNanos(System.nanoTime() - start);
+    }
+
+    synchronized void addNanos(long duration) {
+        nanos.add(duration);
+    }
+
+    synchronized int count() {
+        return nanos.size();
     }
 
     Timings addFor(Duration duration, Runnable call) {
@@ -21,7 +29,7 @@ final class Timings {
         return this;
     }
 
-    double ms(double quantile) {
+    synchronized double ms(double quantile) {
         return nanos.stream().sorted().toList().get((int) (quantile * (nanos.size() - 1))) / 1e6;
     }
 }

@@ -46,7 +46,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * The release's SDK works beside a peer that uses queues, rejections, requests, chat, schedules, cancellation, retraction and erasure.
- * It also works in a managed group. Its Java and JavaScript clients also stay connected through leader changes.
+ * It also works in a channel and in a room for two. Its Java and JavaScript clients also stay connected through leader changes.
  *
  * <p>It needs the release's distribution, so it runs only on request; {@code docs/compatibility.md} has the command.
  */
@@ -96,10 +96,14 @@ final class ReleasedClient {
     }
 
     @Test
-    void releasedClientsReadBesideEditsReactionsAndTitles(@TempDir Path directory) throws Exception {
+    void releasedClientsReadBesideEditsReactionsThreadsAndChannels(@TempDir Path directory) throws Exception {
         Release release = Release.given();
         CLUSTER.startAll();
         String url = "http://" + CLUSTER.leader().webAddress();
+        WebClient host = WebClient.of(CLUSTER.leader()).register("host");
+        host.post("/v1/groups", "{'name':'hall','channel':true}").expect(201);
+        host.send("hall?mentions=host", "root").expect(201);
+        host.send("hall?thread=1", "reply").expect(201);
         Map<Path, Process> readers = new LinkedHashMap<>();
         try (PeerLinkClient editor = PeerLinkClient.builder()
                 .servers(CLUSTER.servers())
@@ -169,7 +173,8 @@ final class ReleasedClient {
         web.put("/v1/peers/" + backEndName + "/grant", "{'issuer':'shop'}").expect(204);
         backEnd.put("/v1/issuers/shop/users/" + seller, "{}").expect(200);
         String groupPath = "/v1/issuers/shop/groups/" + group;
-        backEnd.put(groupPath, "{'title':'Order','members':['" + seller + "']}").expect(200);
+        backEnd.put(groupPath, "{'title':'Order','pair':true,'members':['" + seller + "']}")
+                .expect(200);
         List<String> arguments = new ArrayList<>(
                 List.of(CLUSTER.follower().clientAddress(), name, group, String.valueOf(release.hasHttpApi())));
         if (hasJwt) {
@@ -193,7 +198,7 @@ final class ReleasedClient {
                 backEnd.put("/v1/groups/" + group + "/invitations/" + name, "").expect(204);
             }
             await().until(() -> member.members(group).join().size() == 2);
-            backEnd.send(group, "shipped").expect(201);
+            backEnd.send(group + "?mentions=" + name, "shipped").expect(201);
             member.send(OutgoingMessage.text(group, "enjoy"));
 
             assertThat(old.waitFor(PATIENCE.toSeconds(), TimeUnit.SECONDS)).isTrue();

@@ -4,6 +4,7 @@ import static io.peerlink.testing.Timeouts.PATIENCE;
 
 import io.peerlink.client.ChatListener;
 import io.peerlink.client.HistoryMessage;
+import io.peerlink.client.OutgoingMessage;
 import io.peerlink.client.PeerLinkClient;
 import io.peerlink.client.identity.Identity;
 import java.util.List;
@@ -44,6 +45,13 @@ final class ReleasedReader {
             if (watcher.isPresent()) {
                 watcher.get().check(old);
             }
+            old.joinGroup("hall").join();
+            old.send(OutgoingMessage.text("hall", "hello"));
+            expect(
+                    List.of("root", "reply"),
+                    old.history("hall", 3, 10).join().messages().stream()
+                            .map(HistoryMessage::text)
+                            .toList());
         }
     }
 

@@ -51,7 +51,7 @@ final class PersonalDataIT {
             SetMuteRequest.conversation SetReactionRequest.conversation SetWebhookRequest.issuer SettleJobsRequest.queue
             UpdateGroupRequest.group UpdateQueueRequest.queue Watch.presence_of WebhookSelection.issuer PutGroupRequest.issuer
             PutGroupRequest.group ImportMessagesRequest.issuer ImportMessagesRequest.group ImportedMessage.in_reply_to
-            PutImportMarksRequest.issuer ImportKey.name ImportKey.member""";
+            PutImportMarksRequest.issuer ImportKey.name ImportKey.member Send.mentions Watch.channels""";
 
     /** The router accepts these only if they verify. */
     private static final String CREDENTIALS = """

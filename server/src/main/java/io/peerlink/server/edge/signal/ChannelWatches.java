@@ -37,8 +37,8 @@ final class ChannelWatches {
 
     /** The delivery of frames to watchers. */
     interface Streams {
-        /** Sends the frame, unless the watcher is behind. */
-        void offer(Watcher watcher, SharedFrame frame);
+        /** Returns false if the frame was dropped, because the watcher is behind. */
+        boolean offer(Watcher watcher, SharedFrame frame);
 
         void markBehind(Watcher watcher);
     }
@@ -77,6 +77,7 @@ final class ChannelWatches {
 
     /** Replaces the watcher's channels. Every message that this router applies after the completion is offered to it. */
     CompletableFuture<Void> watch(Watcher watcher, List<String> names) {
+        watcher.unreportedEnds.clear();
         if (names.isEmpty() && watcher.channels.isEmpty()) {
             return CompletableFuture.completedFuture(null);
         }
@@ -228,12 +229,24 @@ final class ChannelWatches {
         }
     }
 
+    /** Sends the ends of watches that a watcher has missed while it was behind. The history would not show them. */
+    void catchUp(Watcher watcher) {
+        for (String channel : List.copyOf(watcher.unreportedEnds)) {
+            if (watcher.unreportedEnds.remove(channel) && !watcher.channels.contains(channel)) {
+                signalEnd(watcher, channel);
+            }
+        }
+    }
+
     private void signalEnd(Watcher watcher, String channel) {
-        streams.offer(
-                watcher,
-                Watcher.frame(Signal.newBuilder()
-                        .setWatchEnded(ChangedConversation.newBuilder().setConversation(channel))
-                        .build()));
+        Signal ended = Signal.newBuilder()
+                .setWatchEnded(ChangedConversation.newBuilder().setConversation(channel))
+                .build();
+        if (!streams.offer(watcher, Watcher.frame(ended))) {
+            watcher.unreportedEnds.add(channel);
+            // The watcher may have caught up in between.
+            streams.markBehind(watcher);
+        }
     }
 
     private void pushPage(Channel channel, long last) {

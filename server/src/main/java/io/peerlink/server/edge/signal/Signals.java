@@ -68,10 +68,8 @@ public final class Signals {
         this.clockMs = clockMs;
         this.channels = new ChannelWatches(reads, executor, new ChannelWatches.Streams() {
             @Override
-            public void offer(Watcher watcher, SharedFrame frame) {
-                if (!behind.contains(watcher)) {
-                    Signals.this.offer(watcher, frame);
-                }
+            public boolean offer(Watcher watcher, SharedFrame frame) {
+                return !behind.contains(watcher) && Signals.this.offer(watcher, frame);
             }
 
             @Override
@@ -298,6 +296,7 @@ public final class Signals {
 
     private void catchUp(Watcher watcher) {
         watcher.selection.getPresenceOfList().forEach(peer -> report(watcher, peer));
+        channels.catchUp(watcher);
         offer(watcher, Watcher.WATCHING);
     }
 

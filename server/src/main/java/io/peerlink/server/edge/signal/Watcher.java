@@ -32,6 +32,9 @@ public final class Watcher {
     /** The channels whose messages it gets. Only {@link ChannelWatches} changes it. */
     final Set<String> channels = ConcurrentHashMap.newKeySet();
 
+    /** The channels whose {@code watch_ended} was dropped. */
+    final Set<String> unreportedEnds = ConcurrentHashMap.newKeySet();
+
     volatile Watch selection = Watch.getDefaultInstance();
     volatile boolean closed;
 

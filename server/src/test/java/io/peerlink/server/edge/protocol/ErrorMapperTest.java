@@ -40,6 +40,10 @@ final class ErrorMapperTest {
                         .replace("ALLOWANCE_USED", "RATE_LIMITED")
                         .replace("MANAGED_GROUPS", "GROUPS")
                         .replace("NOT_MANAGED", "UNKNOWN_NAME")
+                        .replaceFirst("^(CHANNEL|PAIR)_FULL$", "GROUP_FULL")
+                        .replaceFirst("^(CHANNEL_SHARES_HISTORY|LABELS_ON_JOB)$", "BAD_REQUEST")
+                        .replace("UNKNOWN_THREAD", "UNKNOWN_MESSAGE")
+                        .replace("OTHER_KIND_OF_GROUP", "GROUP_EXISTS")
                         .replace("ERASED", "WRONG_KEY")
                         .replace("OTHER_SUBJECT", "BAD_TOKEN"));
         assertThat(error.getMessage()).isNotBlank();

@@ -1,0 +1,345 @@
+package io.peerlink.server.edge.signal;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.protobuf.ByteString;
+import io.peerlink.log.v1.Batch;
+import io.peerlink.log.v1.Caller;
+import io.peerlink.log.v1.ChangeGroup;
+import io.peerlink.log.v1.Command;
+import io.peerlink.log.v1.CreateGroup;
+import io.peerlink.log.v1.JoinGroup;
+import io.peerlink.log.v1.LeaveGroup;
+import io.peerlink.log.v1.OpenSession;
+import io.peerlink.log.v1.PeerRequest;
+import io.peerlink.log.v1.RegisterPeer;
+import io.peerlink.log.v1.Request;
+import io.peerlink.log.v1.SendMessage;
+import io.peerlink.log.v1.SetBlocked;
+import io.peerlink.protocol.v1.Signal;
+import io.peerlink.protocol.v1.Watch;
+import io.peerlink.server.edge.protocol.SharedFrame;
+import io.peerlink.server.raft.LinearizableReads;
+import io.peerlink.statemachine.Formats;
+import io.peerlink.statemachine.LogPosition;
+import io.peerlink.statemachine.StateView;
+import io.peerlink.statemachine.engine.StateMachine;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Locale;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+final class ChannelWatchesTest {
+    private static final String HALL = "hall";
+
+    private final StateMachine machine;
+    private final Signals signals;
+    private final Queue<Runnable> tasks = new ArrayDeque<>();
+    private CompletableFuture<Void> barrier = CompletableFuture.completedFuture(null);
+    private boolean executorIsFull;
+    private long index;
+
+    private final class Session {
+        private final List<SharedFrame> frames = new ArrayList<>();
+        private final Watcher watcher;
+        private boolean writable = true;
+
+        private Session(String peer, String... channels) {
+            watcher = new Watcher(peer, () -> writable, frames::add);
+            watch(channels);
+        }
+
+        private void watch(String... channels) {
+            signals.watch(
+                    watcher,
+                    Watch.newBuilder()
+                            .setChanges(true)
+                            .addAllChannels(List.of(channels))
+                            .build());
+            runTasks();
+        }
+
+        /** Returns the signals since the last call, without those about members. */
+        private List<String> take() {
+            runTasks();
+            List<String> taken = frames.stream()
+                    .map(frame -> frame.frame().getSignal())
+                    .filter(signal -> !signal.hasGroupChanged())
+                    .map(ChannelWatchesTest::text)
+                    .toList();
+            frames.clear();
+            return taken;
+        }
+    }
+
+    ChannelWatchesTest(@TempDir Path directory) {
+        machine = StateMachine.open(directory, null);
+        LinearizableReads reads = new LinearizableReads() {
+            @Override
+            public CompletableFuture<Void> awaitReadIndex() {
+                return barrier;
+            }
+
+            @Override
+            public <T> T read(Function<StateView, T> query) {
+                return query.apply(machine.view());
+            }
+        };
+        signals = new Signals(reads, this::execute, () -> 0, Set.of());
+        for (String peer : List.of("ann", "ben", "cat")) {
+            ByteString key = ByteString.copyFromUtf8(peer);
+            apply(Command.newBuilder()
+                    .setRegisterPeer(RegisterPeer.newBuilder().setName(peer).setPublicKey(key))
+                    .build());
+            apply(Command.newBuilder()
+                    .setOpenSession(OpenSession.newBuilder().setPeer(peer).setPublicKey(key))
+                    .build());
+        }
+        request(
+                "ann",
+                Request.newBuilder()
+                        .setCreateGroup(CreateGroup.newBuilder().setGroup(HALL).setChannel(true)));
+        join("ben");
+    }
+
+    @AfterEach
+    void close() {
+        machine.close();
+    }
+
+    @Test
+    void watchersShareOneFrameOfTheNewMessages() {
+        post();
+        Session ann = watching("ann");
+        Session ben = watching("ben");
+        post();
+        post();
+        runTasks();
+
+        assertThat(ann.frames).singleElement().isSameAs(ben.frames.get(0));
+        sweep();
+        assertThat(ben.take()).containsExactly("posted 2[] 3[]");
+    }
+
+    @Test
+    void watchEndsBeforeTheNextMessageEvenIfThePushIsLate() {
+        Session ben = watching("ben");
+        leave("ben");
+        post();
+        assertThat(ben.take()).containsExactly("watch_ended");
+
+        join("ben");
+        post();
+
+        assertThat(ben.take()).isEmpty();
+    }
+
+    @Test
+    void deletionEndsEveryWatch() {
+        Session ben = watching("ben");
+        request(
+                "ann",
+                Request.newBuilder()
+                        .setChangeGroup(ChangeGroup.newBuilder()
+                                .setGroup(HALL)
+                                .setDelete(ChangeGroup.Delete.getDefaultInstance())));
+
+        assertThat(ben.take()).containsExactly("watch_ended");
+    }
+
+    @Test
+    void outsiderLearnsNothing() {
+        Session cat = new Session("cat", HALL, "unused");
+        post();
+        sweep();
+
+        assertThat(cat.take()).containsExactly("watch_ended", "watch_ended", "watching");
+    }
+
+    @Test
+    void laggingReplicaWaitsForTheJoin() {
+        barrier = new CompletableFuture<>();
+        Session cat = new Session("cat", HALL);
+        join("cat");
+        barrier.complete(null);
+        runTasks();
+        post();
+
+        assertThat(cat.take()).containsExactly("watching", "posted 1[]");
+    }
+
+    @Test
+    void slowWatcherGetsOneSignalAndDelaysNobody() {
+        Session ann = watching("ann");
+        Session ben = watching("ben");
+        ben.writable = false;
+        post();
+        assertThat(ann.take()).containsExactly("posted 1[]");
+        ben.writable = true;
+        post();
+        sweep();
+
+        assertThat(ben.take()).containsExactly("watching");
+        post();
+        assertThat(ben.take()).containsExactly("posted 3[]");
+    }
+
+    @Test
+    void slowWatcherLearnsThatItsWatchHasEnded() {
+        Session ben = watching("ben");
+        ben.writable = false;
+        leave("ben");
+        sweep();
+        ben.writable = true;
+        sweep();
+
+        assertThat(ben.take()).containsExactly("watch_ended", "watching");
+    }
+
+    @Test
+    void routerThatIsFarBehindSendsNoBacklog() {
+        Session ben = watching("ben");
+        request(
+                "ann",
+                Request.newBuilder()
+                        .setSendMessage(SendMessage.newBuilder()
+                                .setTo(HALL)
+                                .addAllBodies(Collections.nCopies(10_001, ByteString.EMPTY))));
+        sweep();
+        sweep();
+
+        assertThat(ben.take()).containsExactly("watching");
+    }
+
+    @Test
+    void sweepRepeatsAPushThatTheExecutorRefused() {
+        Session ben = watching("ben");
+        executorIsFull = true;
+        post();
+        executorIsFull = false;
+        sweep();
+
+        assertThat(ben.take()).containsExactly("posted 1[]");
+    }
+
+    @Test
+    void onlyTheSenderSeesTheMentionOfAPeerThatBlocksIt() {
+        request(
+                "ben",
+                Request.newBuilder()
+                        .setSetBlocked(SetBlocked.newBuilder().setPeer("ann").setBlocked(true)));
+        Session ann = watching("ann");
+        Session ben = watching("ben");
+        post("ben");
+
+        assertThat(ann.take()).containsExactly("posted 1[ben]");
+        assertThat(ben.take()).containsExactly("posted 1[]");
+    }
+
+    @Test
+    void unwatchedChannelIsSignalledOncePerSecondAndAtOnceForAMention() {
+        Session ben = watching("ben");
+        ben.watch();
+        post();
+        sweep();
+        post();
+        sweep();
+        assertThat(ben.take()).containsExactly("watching", "changed 1");
+
+        post("ben");
+        sweep();
+        post();
+        assertThat(ben.take()).containsExactly("changed 3");
+
+        sweep();
+        sweep();
+        assertThat(ben.take()).containsExactly("changed 4");
+    }
+
+    @Test
+    void closedWatcherIsReleased() {
+        Session ben = watching("ben");
+        signals.close(ben.watcher);
+        sweep();
+        post();
+
+        assertThat(ben.take()).isEmpty();
+    }
+
+    private Session watching(String peer) {
+        Session session = new Session(peer, HALL);
+        assertThat(session.take()).containsExactly("watching");
+        return session;
+    }
+
+    private static String text(Signal signal) {
+        String kind = signal.getKindCase().name().toLowerCase(Locale.ROOT);
+        return signal.hasChanged()
+                ? kind + " " + signal.getChanged().getLastSequence()
+                : kind
+                        + signal.getPosted().getMessagesList().stream()
+                                .map(message -> " " + message.getFirstSequence() + message.getMentionsList())
+                                .collect(Collectors.joining());
+    }
+
+    private void execute(Runnable task) {
+        if (executorIsFull) {
+            throw new RejectedExecutionException();
+        }
+        tasks.add(task);
+    }
+
+    private void runTasks() {
+        while (!tasks.isEmpty()) {
+            tasks.remove().run();
+        }
+    }
+
+    private void sweep() {
+        signals.sweep();
+        runTasks();
+    }
+
+    private void post(String... mentions) {
+        request(
+                "ann",
+                Request.newBuilder()
+                        .setSendMessage(SendMessage.newBuilder().setTo(HALL).addAllMentions(List.of(mentions))));
+    }
+
+    private void join(String peer) {
+        request(peer, Request.newBuilder().setJoinGroup(JoinGroup.newBuilder().setGroup(HALL)));
+    }
+
+    private void leave(String peer) {
+        request(peer, Request.newBuilder().setLeaveGroup(LeaveGroup.newBuilder().setGroup(HALL)));
+    }
+
+    private void request(String peer, Request.Builder request) {
+        apply(Command.newBuilder()
+                .setPeerRequest(PeerRequest.newBuilder()
+                        .setCaller(Caller.newBuilder().setPeer(peer).setIncarnation(1))
+                        .setRequest(request))
+                .build());
+    }
+
+    private void apply(Command command) {
+        Batch batch = Batch.newBuilder()
+                .setFormat(Formats.NEWEST)
+                .setTimeMs(1_000)
+                .addCommands(command)
+                .build();
+        signals.onApplied(machine.apply(new LogPosition(1, ++index), batch).effects());
+    }
+}
