@@ -34,7 +34,7 @@ export function App({ site }) {
   const readOnly = operator.readOnly && view !== "chat";
   const restricted = (/** @type {unknown} */ content) => html`<${OperatorOnly} operator=${operator}>${content}<//>`;
   const content = {
-    chat: () => html`<${ChatView} accounts=${accounts} name=${path[0]} />`,
+    chat: () => html`<${ChatView} accounts=${accounts} name=${path[0]} thread=${path[1]} />`,
     cluster: () => restricted(html`<${ClusterView} operator=${operator} monitor=${monitor} />`),
     trace: () => html`<${TraceView} operator=${operator} session=${accounts.session} id=${path.join("/")} />`,
     queues: () => restricted(html`<${QueuesView} operator=${operator} session=${accounts.session} name=${path[0]} />`),

@@ -212,3 +212,55 @@ test("a refused reaction is undone, and can be repeated", async (t) => {
   await eventually(() => page.locator(".reaction").allTextContents(), ["👍 1"]);
   await eventually(async () => (await star.http.history("fan")).messages.find((each) => each.id === id).reactions?.length, 1);
 });
+
+test("a channel shows mentions and threads, and the list names the last sender", async (t) => {
+  const page = await register(t, "moderator");
+  const member = await program(t, "member-7");
+  await member.http.setProfile({ display_name: "Mia <b>Berg</b>", listed: false });
+  await click(page, "New conversation");
+  await click(page, "Create a group");
+  await page.getByLabel("Group name").fill("plaza");
+  await page.getByRole("checkbox", { name: /^Channel/ }).check();
+  await click(page, "Create");
+  await page.getByText("Channel · 1 member").waitFor();
+  await member.http.joinGroup("plaza");
+  await say(page, "welcome, @Member-7. Write to me@example.com");
+  await ticks(page, "welcome, @Member-7. Write to me@example.com", "Sent");
+  assert.deepEqual((await member.http.history("plaza")).messages[0].mentions, ["member-7"]);
+
+  await page.evaluate(() => (location.hash = "#/chat"));
+  await page.getByText("Choose a conversation").waitFor();
+  await member.send("plaza", "thank you", { thread: 1, mentions: ["moderator"] });
+  await conversation(page, "plaza").getByLabel("1 unread, 1 mention").waitFor();
+  await conversation(page, "plaza").getByText("Mia <b>Berg</b>: thank you").click();
+  await page.locator(".mentioned").getByText("Mentions you").waitFor();
+  await page.getByRole("link", { name: "1 reply" }).click();
+  await page.locator(".thread-root").getByText("welcome, @Member-7").waitFor();
+  await say(page, "any time");
+  await ticks(page, "any time", "Sent");
+  await member.send("plaza", "elsewhere");
+  await member.send("plaza", "good", { thread: 1 });
+  await eventually(() => texts(page), ["thank you", "any time", "good"]);
+  await page.getByRole("link", { name: "All messages" }).click();
+  await page.getByRole("link", { name: "3 replies" }).waitFor();
+});
+
+test("a failure for one recipient does not mark a message that another can still get", async (t) => {
+  const page = await register(t, "announcer");
+  const [strict, traveller] = [await program(t, "strict"), await program(t, "traveller")];
+  await strict.http.createGroup("notices");
+  await traveller.http.joinGroup("notices");
+  strict.subscribe((received) => received.reject("not for me"));
+  await startChat(page, "strict");
+  await say(page, "only you");
+  await ticks(page, "only you", "Not delivered");
+
+  await click(page, "New conversation");
+  await click(page, "Join a group");
+  await page.getByLabel("Group name").fill("notices");
+  await page.getByLabel("Group name").press("Enter");
+  await page.getByText("Group · 3 members").waitFor();
+  await say(page, "everyone");
+  await message(page, "everyone").getByText("Waiting for traveller · Failed for strict").waitFor();
+  await ticks(page, "everyone", "Sent");
+});

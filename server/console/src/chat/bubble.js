@@ -1,5 +1,5 @@
 import { html, useEffect, useMemo, useRef, useState } from "htm/preact";
-import { clock, dateTime } from "../lib/format.js";
+import { clock, dateTime, number } from "../lib/format.js";
 import { usePoll } from "../lib/hooks.js";
 import { hueOf, named } from "../ui/avatar.js";
 import { Icon, IconButton } from "../ui/icon.js";
@@ -33,11 +33,13 @@ const STREAMS = { open: "writing…", aborted: "stopped", interrupted: "interrup
  */
 export function Bubble({ session: { http, name: self }, timeline, message, first, kind, quoted, names, readOnly, onAction }) {
   return useMemo(() => {
-    const { id, sender, sentAt, editedAt, inReplyTo, retracted, reactions, states, changing, error, stream, waitingUntil } = message;
+    const { id, sender, sentAt, editedAt, inReplyTo, retracted, reactions, states, changing, error, stream, waitingUntil, thread, replies, mentions } = message;
     const { text, note, code, headers } = fromContent(message);
     const isStarting = stream === "open" && !text;
     const own = sender === self;
-    const explained = states && (kind !== "peer" || retracted || states.FAILED || states.EXPIRED || states.CANCELLED);
+    const threadLink = kind !== "queue" && !timeline.thread && `#/chat/${timeline.name}/${thread ?? message.sequence}`;
+    // A channel's messages have no recipients to count.
+    const explained = states && Object.keys(states).length > 0 && (kind !== "peer" || retracted || states.FAILED || states.EXPIRED || states.CANCELLED);
     const action = (/** @type {string} */ icon, /** @type {string} */ verb) =>
       !retracted && html`<${IconButton} icon=${icon} label=${verb} onClick=${() => onAction({ verb, message })} />`;
     const reaction = (/** @type {Reaction} */ { key, count, mine }) => html`
@@ -46,7 +48,7 @@ export function Bubble({ session: { http, name: self }, timeline, message, first
       </button>
     `;
     return html`
-      <li class=${`message${own ? " own" : ""}${first ? " first" : ""}`} data-id=${id} tabindex="-1">
+      <li class=${`message${own ? " own" : ""}${first ? " first" : ""}${!own && mentions?.includes(self) ? " mentioned" : ""}`} data-id=${id} tabindex="-1">
         <div class="bubble">
           <div class="bubble-body">
             <b class=${kind !== "peer" && first && !own ? "sender" : "visually-hidden"} style=${{ "--hue": String(hueOf(sender)) }}>
@@ -55,6 +57,8 @@ export function Bubble({ session: { http, name: self }, timeline, message, first
             ${inReplyTo && html`<blockquote>${quoted ? quotation(quoted, names) : `Reply to ${inReplyTo}`}</blockquote>`}
             ${text && html`<p class=${code ? "text mono" : "text"} dir="auto">${text}</p>`}
             ${note && !isStarting && html`<p class="text omitted">${note}</p>`}
+            ${mentions && html`<p class="mentions">Mentions ${mentions.map((peer) => (peer === self ? "you" : names?.get(peer) || peer)).join(", ")}</p>`}
+            ${threadLink && (thread || replies) && html`<a class="thread-link" href=${threadLink}>${replies ? `${number(replies)} ${replies === 1 ? "reply" : "replies"}` : "In a thread"}</a>`}
             ${headers.length > 0 && html`<dl class="headers">${headers.map(([name, value]) => html`<dt>${name}</dt><dd>${value}</dd>`)}</dl>`}
           </div>
           <span class="meta">
@@ -66,6 +70,7 @@ export function Bubble({ session: { http, name: self }, timeline, message, first
         <div class="actions">
           ${kind !== "queue" && action("react", "React")}
           ${!readOnly && action("reply", "Reply")}
+          ${threadLink && !readOnly && !retracted && html`<a class="icon-button" href=${threadLink} title="Open the thread" aria-label="Open the thread"><${Icon} name="chat" /></a>`}
           ${own && !readOnly && !note && !message.imported && kind !== "queue" && action("edit", "Edit")}
           ${own && action("trash", "Retract")}
           <a class="icon-button" href=${`#/trace/${id}`} title="Trace" aria-label="Trace"><${Icon} name="trace" /></a>
@@ -118,11 +123,12 @@ function failure(timeline, { key, error }, retryLabel) {
 }
 
 /**
- * The state that all recipients have reached, apart from those that left the group.
+ * The state that all recipients have reached, apart from those that left the group. The line below the message names those for
+ * which it failed, so they decide the mark only if nobody else has it or can still get it.
  * @param {StateCounts} [states]
  */
 function ticks({ SENT, DELIVERED, READ, FAILED, EXPIRED, CANCELLED } = {}) {
-  if (FAILED || EXPIRED) return mark("failed", "alert", "Not delivered");
+  if ((FAILED || EXPIRED) && !(SENT || DELIVERED || READ)) return mark("failed", "alert", "Not delivered");
   if (CANCELLED) return mark("cancelled", "cancel", "Cancelled");
   if (SENT || !(DELIVERED || READ)) return mark("sent", "check", "Sent");
   return DELIVERED ? mark("delivered", "checks", "Delivered") : mark("read", "checks", "Read");

@@ -11,14 +11,15 @@ import { NewChatDialog } from "./new-chat-dialog.js";
 import { SignIn } from "./sign-in.js";
 import { ThreadView } from "./thread-view.js";
 
-/** @param {{accounts: import("./accounts.js").Accounts, name?: string}} props `name` selects the open conversation */
-export function ChatView({ accounts, name = "" }) {
+/** @param {{accounts: import("./accounts.js").Accounts, name?: string, thread?: string}} props they select the open conversation and thread */
+export function ChatView({ accounts, name = "", thread = "" }) {
   const session = useStore(accounts.session);
   const [dialog, setDialog] = useState("");
   if (accounts.restoring && !accounts.error) return html`<${Loading} />`;
   if (!session) return html`<${SignIn} accounts=${accounts} />`;
 
   const open = isName(name.toLowerCase()) ? name.toLowerCase() : "";
+  const root = /^[1-9]\d{0,14}$/.test(thread) ? Number(thread) : undefined;
   const obstacle = session.obstacle ? describe(session.obstacle) : "";
   const close = () => setDialog("");
   return html`
@@ -40,7 +41,7 @@ export function ChatView({ accounts, name = "" }) {
         <${ConversationList} session=${session} open=${open} />
       </aside>
       ${open
-        ? html`<${ThreadView} key=${open} session=${session} name=${open} />`
+        ? html`<${ThreadView} key=${`${open}/${root}`} session=${session} name=${open} root=${root} />`
         : html`
             <section class="thread">
               <${Empty} icon="chat" title="Choose a conversation">

@@ -1,5 +1,5 @@
 import { html, useEffect, useLayoutEffect, useRef, useState } from "htm/preact";
-import { clockOrDate } from "../lib/format.js";
+import { clockOrDate, counted } from "../lib/format.js";
 import { useStore } from "../lib/hooks.js";
 import { Avatar, named } from "../ui/avatar.js";
 import { Icon } from "../ui/icon.js";
@@ -20,6 +20,7 @@ const OVERSCAN = 8;
 export function ConversationList({ session, open }) {
   const conversations = useStore(session.conversations);
   useStore(session.activity);
+  useStore(session.senderNames);
   const scroller = useRef(/** @type {HTMLElement | null} */ (null));
   const [top, setTop] = useState(0);
   const [screenRows, setScreenRows] = useState(0);
@@ -56,13 +57,14 @@ export function ConversationList({ session, open }) {
  * @param {import("peerlink").ConversationItem} conversation
  * @param {boolean} selected
  */
-function row({ activity, name: self }, conversation, selected) {
-  const { name, displayName, group, activeAt, lastMessage: last, unread, unreadIsMinimum } = conversation;
+function row({ activity, senderNames, name: self }, conversation, selected) {
+  const { name, displayName, group, activeAt, lastMessage: last, unread, unreadMentions, unreadIsMinimum } = conversation;
   const [typist] = activity.typingIn(name);
-  const author = last?.sender === self ? "You: " : group && last ? `${last.sender}: ` : "";
+  const author = last?.sender === self ? "You: " : group && last ? html`<bdi>${senderNames.of(last.sender, name)}</bdi>: ` : "";
   // A group may have messages that this member cannot see.
   const none = group ? "No messages to show" : "No messages yet";
   const count = unread > 999 ? "999+" : `${unread}${unreadIsMinimum ? "+" : ""}`;
+  const label = `${count} unread${unreadMentions > 0 ? `, ${counted(unreadMentions, "mention")}` : ""}`;
   return html`
     <li key=${name}>
       <a class=${unread > 0 ? "conversation unread" : "conversation"} href=${`#/chat/${name}`} aria-current=${selected ? "true" : undefined}>
@@ -70,9 +72,9 @@ function row({ activity, name: self }, conversation, selected) {
         <b>${named(name, displayName)}</b>
         <time>${isMuted(conversation) && html`<span role="img" aria-label="Muted"><${Icon} name="muted" /></span>`}${activeAt && clockOrDate(activeAt)}</time>
         ${typist
-          ? html`<span class="preview typing">${group ? `${typist} is typing…` : "typing…"}</span>`
+          ? html`<span class="preview typing">${group ? `${senderNames.of(typist, name)} is typing…` : "typing…"}</span>`
           : html`<span class="preview">${author}<bdi class=${last?.retracted || last?.withheld ? "omitted" : undefined}>${last ? preview(last) : none}</bdi></span>`}
-        ${unread > 0 && html`<span class="badge" aria-label=${`${count} unread`}>${count}</span>`}
+        ${unread > 0 && html`<span class="badge" aria-label=${label}>${unreadMentions > 0 && "@ "}${count}</span>`}
       </a>
     </li>
   `;

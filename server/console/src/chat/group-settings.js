@@ -30,7 +30,7 @@ export function SettingsFields({ info }) {
   return [
     html`<label>Title<input name="title" maxlength="100" dir="auto" defaultValue=${info?.title} /></label>`,
     field("private", info?.private, "Private", "Only invited peers can join."),
-    field("shared", info?.history === "shared", "Shared history", "New members can read the messages that are sent while this is on."),
+    !info?.channel && field("shared", info?.history === "shared", "Shared history", "New members can read the messages that are sent while this is on."),
     field("announcements", info?.announcements, "Announcements", "Peers join as readers. Only owners and admins see the members."),
     html`<${RetentionField} ms=${info?.retention_ms} />`,
   ];
@@ -50,7 +50,7 @@ export function SettingsForm({ http, info: current, onSaved }) {
   const [info] = useState(current);
   const save = useAction(async (/** @type {SubmitEvent} */ event) => {
     // An unchanged field must not undo another admin's recent change.
-    const changes = Object.entries(settingsOf(fieldsOf(event))).filter(([name, value]) => value !== info[/** @type {keyof GroupInfo} */ (name)]);
+    const changes = Object.entries({ ...settingsOf(fieldsOf(event)), ...(info.channel && { history: info.history }) }).filter(([name, value]) => value !== info[/** @type {keyof GroupInfo} */ (name)]);
     if (changes.length > 0) await http.updateGroup(info.group, Object.fromEntries(changes));
     toast(`The settings of ${info.group} are saved.`);
     onSaved();

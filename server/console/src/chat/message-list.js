@@ -82,7 +82,7 @@ export function MessageList({ session, timeline, kind, info, names, onAction }) 
         ${empty &&
         (hidden
           ? html`<${Empty} icon="lock" title="Earlier messages are hidden"><p>${hidden} New messages appear here.</p><//>`
-          : html`<${Empty} icon="chat" title="No messages yet">${!readOnly && html`<p>Write the first one below.</p>`}<//>`)}
+          : html`<${Empty} icon="chat" title=${timeline.thread ? "No replies yet" : "No messages yet"}>${!readOnly && html`<p>Write the first one below.</p>`}<//>`)}
         <ol>${hidden && !empty && !timeline.hasOlder && html`<li class="history-start">${hidden}</li>`}${rows}</ol>
         <ol class="unsent">${unsent.map((each) => html`<${UnsentBubble} key=${each.key} unsent=${each} timeline=${timeline} />`)}</ol>
         ${timeline.hasNewer && html`<div class="more"><span class="spinner" /></div>`}

@@ -11,6 +11,7 @@ import { bytes } from "../lib/format.js";
 
 /** Bounds the memory and the layout time of one message. */
 const TEXT_CHARACTERS_MAX = 16_000;
+const MENTIONS_MAX = 50;
 
 /**
  * The name under which a peer sees a conversation: the other peer's or the group's.
@@ -20,6 +21,15 @@ const TEXT_CHARACTERS_MAX = 16_000;
 export function nameOf(conversation, self) {
   const [first, second = first] = conversation.split("~");
   return first === self ? second : first;
+}
+
+/**
+ * Returns the first 50 names that follow an @ at the start of a word. The routers drop those that are not members.
+ * @param {string} text
+ */
+export function mentionsIn(text) {
+  const names = [...text.matchAll(/(?<![\p{L}\p{N}_./-])@([a-zA-Z0-9](?:[\w.-]{0,62}\w)?)/gu)].map(([, name]) => name.toLowerCase());
+  return [...new Set(names)].slice(0, MENTIONS_MAX);
 }
 
 /** @param {import("peerlink").TimelineMessage} content */
@@ -41,8 +51,8 @@ function isUtf8(body) {
 }
 
 /** @param {Record<string, any>} json from the HTTP API */
-export function fromJson({ content_type, text, body_base64 = "" }) {
-  return chatMessage({ contentType: content_type, text, size: atob(body_base64).length });
+export function fromJson({ content_type, text, body_base64 = "", retracted, withheld }) {
+  return chatMessage({ contentType: content_type, text, size: atob(body_base64).length, retracted, withheld });
 }
 
 /**

@@ -68,14 +68,22 @@ function PeerSearch({ session, open }) {
 function GroupForm({ session, create, open }) {
   const submit = useAction(async (/** @type {SubmitEvent} */ event) => {
     const fields = fieldsOf(event);
-    await (create ? session.http.createGroup(fields.name, settingsOf(fields)) : session.http.joinGroup(fields.name));
+    const kind = "channel" in fields && { channel: true, history: undefined };
+    await (create ? session.http.createGroup(fields.name, { ...settingsOf(fields), ...kind }) : session.http.joinGroup(fields.name));
     session.conversations.refresh();
     open(fields.name.toLowerCase());
   });
   return html`
     <form class="stack" onSubmit=${submit.run}>
       <label>Group name<input name="name" required maxlength="64" placeholder="lobby" ...${VERBATIM} /></label>
-      ${create && html`<${SettingsFields} />`}
+      ${create &&
+      html`
+        <label class="check">
+          <input name="channel" type="checkbox" />
+          <span>Channel<small class="muted">For many members. It has no receipts, and new members can read all of its messages.</small></span>
+        </label>
+        <${SettingsFields} />
+      `}
       <${ErrorNote} error=${submit.error} />
       <div class="row end"><button class="button primary" disabled=${submit.busy}>${create ? "Create" : "Join"}</button></div>
     </form>

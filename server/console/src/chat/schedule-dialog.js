@@ -10,8 +10,8 @@ const YEAR_MS = 365 * 86_400_000;
 const CHOICES = { 10: "10 min", 60: "1 hour", 1440: "1 day", at: "Pick a time" };
 
 /**
- * @param {{session: import("./session.js").ChatSession, message: {to: string, text: string, inReplyTo?: string}, onScheduled: () => void,
- *     onClose: () => void}} props
+ * @param {{session: import("./session.js").ChatSession, message: Parameters<import("./session.js").ChatSession["schedule"]>[0],
+ *     onScheduled: () => void, onClose: () => void}} props
  */
 export function ScheduleDialog({ session, message, onScheduled, onClose }) {
   const [choice, setChoice] = useState("10");

@@ -4,10 +4,14 @@ import { describe } from "../ui/states.js";
 import { toast, toastError } from "../ui/toasts.js";
 import { Activity } from "./activity.js";
 import { nameOf } from "./message.js";
+import { SenderNames } from "./sender-names.js";
 
 /** @import { PeerLinkClient, Timeline } from "peerlink" */
 
 const WATCHED_MAX = 1_000;
+
+/** Identifies the view of a conversation, or of one of its threads. */
+export const viewKey = (/** @type {{name: string, thread?: number | "none"}} */ { name, thread }) => (thread ? `${name}/${thread}` : name);
 
 /** Whether a request that failed with this error may succeed when it is repeated. */
 export const isTemporary = (/** @type {any} */ error) => error?.retryable === true || error?.code === "OUTCOME_UNKNOWN";
@@ -17,17 +21,19 @@ export class ChatSession extends Store {
   connected = true;
   /** @type {unknown} why the session cannot reconnect, if that is known */
   obstacle;
-  /** @type {Map<string, string>} unfinished input, by conversation name */
+  /** @type {Map<string, string>} unfinished input, by `viewKey` */
   drafts = new Map();
   /** Increases whenever the peer's schedules may have changed. */
   scheduleChanges = 0;
   /** Increases whenever one of the peer's groups or invitations may have changed. */
   groupChanges = 0;
+  /** Increases whenever a stored message of the open thread's conversation may have changed. */
+  messageChanges = 0;
   activity = new Activity();
   #client;
-  /** @type {Map<string, Timeline>} the open thread, and those that were left with unfinished sends or changes */
+  /** @type {Map<string, Timeline>} by `viewKey`: the open one, and those that were left with unfinished sends or changes */
   #timelines = new Map();
-  /** @type {string | undefined} */
+  /** @type {{name: string, thread?: number} | undefined} */
   #open;
   /** @type {string | undefined} */
   #watched;
@@ -69,6 +75,7 @@ export class ChatSession extends Store {
     this.#client = client;
     this.name = client.name;
     this.http = client.http;
+    this.senderNames = new SenderNames(client.http);
     this.conversations = client.conversationList({ pageSize: 100 });
     this.conversations.subscribe(() => this.#watch());
     client.onMessage(({ conversation, sender }) => this.activity.setTyping(this.#nameOf(conversation), sender, false));
@@ -92,31 +99,34 @@ export class ChatSession extends Store {
   /**
    * Makes this the open thread, until its `close` is called.
    * @param {string} name
+   * @param {number} [thread] shows only the replies to this root
    */
-  openThread(name) {
-    const timeline = this.#timelines.get(name) ?? this.#client.timeline(name);
-    this.#open = name;
+  openThread(name, thread) {
+    const key = viewKey({ name, thread });
+    const isOpen = () => this.#open !== undefined && viewKey(this.#open) === key;
+    const timeline = this.#timelines.get(key) ?? this.#client.timeline(name, { thread });
+    this.#open = { name, thread };
     this.#watch();
     const update = () => {
-      if (this.#open === name || timeline.items.some((item) => item.pending || item.changing || item.error)) return;
+      if (isOpen() || timeline.items.some((item) => item.pending || item.changing || item.error)) return;
       timeline.close();
-      this.#timelines.delete(name);
+      this.#timelines.delete(key);
     };
-    if (!this.#timelines.has(name)) timeline.subscribe(update);
-    this.#timelines.set(name, timeline);
+    if (!this.#timelines.has(key)) timeline.subscribe(update);
+    this.#timelines.set(key, timeline);
     const close = () => {
-      if (this.#open === name) this.#open = undefined;
+      if (isOpen()) this.#open = undefined;
       update();
     };
     return { timeline, close };
   }
 
   /**
-   * @param {{to: string, text: string, inReplyTo?: string}} message
+   * @param {{to: string, text: string, inReplyTo?: string, thread?: number, mentions?: string[]}} message
    * @param {import("peerlink").ScheduleOptions} options
    */
-  async schedule({ to, text, inReplyTo }, options) {
-    await this.#client.schedule(to, text, { ...options, inReplyTo }).finally(() => this.#schedulesChanged());
+  async schedule({ to, text, ...references }, options) {
+    await this.#client.schedule(to, text, { ...options, ...references }).finally(() => this.#schedulesChanged());
   }
 
   /** @param {import("peerlink").Notice} notice */
@@ -133,7 +143,7 @@ export class ChatSession extends Store {
 
   #watch() {
     const direct = this.conversations.items.filter(({ group }) => !group).map(({ name }) => name);
-    const open = this.#open;
+    const open = this.#open?.name;
     const peers = new Set([...(open && !this.listed(open)?.group ? [open] : []), ...direct].slice(0, WATCHED_MAX));
     const watched = [...peers].sort().join();
     if (watched === this.#watched || this.#closed) return;
@@ -143,6 +153,11 @@ export class ChatSession extends Store {
       presenceOf: [...peers],
       onPresence: (presence) => this.activity.setPresence(presence),
       onTyping: ({ conversation, peer, stopped }) => this.activity.setTyping(this.#nameOf(conversation), peer, !stopped),
+      onChanged: ({ conversation }) => {
+        if (!this.#open?.thread || this.#nameOf(conversation) !== this.#open.name) return;
+        this.messageChanges++;
+        this.changed();
+      },
       onGroupChanged: () => {
         this.groupChanges++;
         this.changed();
@@ -152,6 +167,7 @@ export class ChatSession extends Store {
   }
 
   #catchUp() {
+    this.messageChanges++;
     this.groupChanges++;
     this.#schedulesChanged();
   }

@@ -9,6 +9,7 @@ import { Empty, ErrorNote, Failure, Loading } from "../ui/states.js";
 import { Composer } from "./composer.js";
 import { GroupDialog } from "./group-dialog.js";
 import { isAdmin, SettingsForm } from "./group-settings.js";
+import { excerpt, fromJson } from "./message.js";
 import { MessageDialog } from "./message-dialog.js";
 import { MessageList } from "./message-list.js";
 import { MuteButton } from "./mute-button.js";
@@ -22,9 +23,9 @@ import { Scheduled } from "./scheduled.js";
 const POLL_MS = 60_000;
 const NAMES_MAX = 1_000;
 
-/** @param {{session: ChatSession, name: string}} props */
-export function ThreadView({ session, name }) {
-  const open = useMemo(() => session.openThread(name), [session, name]);
+/** @param {{session: ChatSession, name: string, root?: number}} props `root` selects the replies to one message */
+export function ThreadView({ session, name, root }) {
+  const open = useMemo(() => session.openThread(name, root), [session, name, root]);
   useEffect(() => open.close, [open]);
   const timeline = useStore(open.timeline);
   const { http, groupChanges } = useStore(session);
@@ -34,7 +35,7 @@ export function ThreadView({ session, name }) {
   const isGroup = listed?.group ?? (messages[0] && !messages[0].id.includes("~"));
   const group = usePoll(async () => (timeline.loaded ? describe(http, name, isGroup) : undefined), [timeline.loaded, isGroup, groupChanges], POLL_MS);
   const { kind = isGroup ? "group" : "peer", info, names: memberNames } = group.data ?? {};
-  const displayName = info?.title ?? listed?.displayName;
+  const displayName = info?.title || listed?.displayName;
   const names = useMemo(() => memberNames ?? new Map([[name, displayName]]), [memberNames, displayName]);
   const [action, setAction] = useState(/** @type {Action | undefined} */ (undefined));
   const replyTo = action?.verb === "Reply" ? (messages.find(({ id }) => id === action.message.id) ?? action.message) : undefined;
@@ -57,6 +58,7 @@ export function ThreadView({ session, name }) {
         ${isAdmin(info) && html`<${IconButton} icon="settings" label="Group settings" onClick=${() => setShowsSettings(true)} />`}
         ${kind !== "peer" && html`<${IconButton} icon="peers" label="Members" onClick=${() => setShowsMembers(true)} />`}
       </header>
+      ${root && html`<${Root} session=${session} timeline=${timeline} root=${root} names=${names} />`}
       ${timeline.loaded && (group.data || group.error)
         ? html`
             <${MessageList} session=${session} timeline=${timeline} kind=${kind} info=${info} names=${names} onAction=${setAction} />
@@ -70,12 +72,31 @@ export function ThreadView({ session, name }) {
             </p>
           `
         : (timeline.loaded || !timeline.error) &&
-          html`<${Composer} session=${session} timeline=${timeline} isQueue=${kind === "queue"} replyTo=${replyTo} endReply=${endAction} />`}
+          html`<${Composer} session=${session} timeline=${timeline} kind=${kind} replyTo=${replyTo} endReply=${endAction} />`}
       ${action && !replyTo && html`<${MessageDialog} http=${http} timeline=${timeline} action=${action} onClose=${endAction} />`}
       ${showsMembers && html`<${GroupDialog} session=${session} group=${name} kind=${kind} info=${info} onClose=${closeDialog} />`}
       ${showsSettings &&
       html`<${Dialog} title=${`Settings of ${name}`} onClose=${closeDialog}><${SettingsForm} http=${session.http} info=${info} onSaved=${closeDialog} /><//>`}
     </section>
+  `;
+}
+
+/**
+ * Shows the message that started a thread, which the thread's timeline does not contain.
+ * @param {{session: ChatSession, timeline: Timeline, root: number, names: import("./bubble.js").Names}} props
+ */
+function Root({ session, timeline: { name }, root, names }) {
+  const { messageChanges } = useStore(session);
+  const { data } = usePoll(() => session.http.history(name, { before: root + 1, limit: 1 }), [name, root, messageChanges], POLL_MS);
+  const message = data?.messages.find(({ id }) => id.endsWith(`/${root}`));
+  return html`
+    <div class="thread-root">
+      <blockquote>
+        Thread: ${message && html`<b><bdi>${names.get(message.sender) || message.sender}</bdi></b> <bdi>${excerpt(fromJson(message))}</bdi>`}
+        ${data && !message && html`<span class="omitted">Its first message is not available</span>`}
+      </blockquote>
+      <a class="button small" href=${`#/chat/${name}`}>All messages</a>
+    </div>
   `;
 }
 
@@ -103,7 +124,7 @@ function Heading({ session, name, displayName, kind, info, names }) {
   const typists = activity.typingIn(name).map((peer) => names.get(peer) || peer);
   const presence = activity.presenceOf(name);
   let detail = { peer: "", group: "Group", queue: "Work queue: each message is a job for one worker" }[kind];
-  if (info) detail = `${info.announcements ? "Announcement group" : "Group"} · ${counted(info.members, "member")}${info.private ? " · private" : ""}`;
+  if (info) detail = `${kindOf(info)} · ${counted(info.members, "member")}${info.private ? " · private" : ""}`;
   if (typists.length > 2) detail = `${typists.length} peers are typing…`;
   else if (typists.length > 0) detail = `${typists.join(" and ")} ${typists.length > 1 ? "are" : "is"} typing…`;
   else if (!group && presence?.state === "ONLINE") detail = "Online";
@@ -112,6 +133,13 @@ function Heading({ session, name, displayName, kind, info, names }) {
     <${Avatar} name=${name} label=${displayName} group=${group} icon=${kind === "queue" ? "queues" : undefined} online=${!group && activity.isOnline(name)} />
     <div class="two-lines"><h1>${named(name, displayName)}</h1><span class=${typists.length > 0 ? "typing" : undefined}>${detail}</span></div>
   `;
+}
+
+/** @param {GroupInfo} info */
+function kindOf({ announcements, channel, pair }) {
+  if (pair) return "Room for two";
+  if (channel) return announcements ? "Announcement channel" : "Channel";
+  return announcements ? "Announcement group" : "Group";
 }
 
 /** @param {{session: ChatSession, timeline: Timeline}} props */
