@@ -49,8 +49,10 @@ public final class Chat {
     private final Queries queries;
     private final Opener opener;
     private final ChatSignals signals;
+    private final ChannelWatches channels;
 
-    Chat(SessionClient client, Queries queries, Opener opener, ChatSignals signals) {
+    Chat(SessionClient client, Queries queries, Opener opener, ChatSignals signals, ChannelWatches channels) {
+        this.channels = channels;
         this.client = client;
         this.queries = queries;
         this.opener = opener;
@@ -86,7 +88,11 @@ public final class Chat {
                 summary.getDisplayName(),
                 summary.getRevision(),
                 summary.getMuted(),
-                ViewMapper.time(summary.getMutedUntilMs()));
+                ViewMapper.time(summary.getMutedUntilMs()),
+                summary.getMutedExceptMentions(),
+                summary.getUnreadMentions(),
+                summary.getChannel(),
+                Optional.of(summary.getPairedWith()).filter(peer -> !peer.isEmpty()));
     }
 
     /** Returns the queries for a conversation, which is named by the other peer, the group or its id. */
@@ -175,26 +181,38 @@ public final class Chat {
 
     /** Mutes a conversation until {@link #unmute}. A mute stops only the posts of webhooks that notify. */
     public CompletableFuture<Void> mute(String conversation) {
-        return setMute(conversation, true, 0);
+        return setMute(conversation, SetMuteRequest.newBuilder().setMuted(true));
     }
 
     /** Mutes a conversation until a time. A time in the past unmutes it. */
     public CompletableFuture<Void> mute(String conversation, Instant until) {
-        return setMute(
-                conversation, true, Math.max(1, TimeUnit.MILLISECONDS.convert(Duration.between(Instant.EPOCH, until))));
+        return setMute(conversation, mutedUntil(until));
+    }
+
+    /** Like {@link #mute(String)}, but messages that mention this peer, and replies in the threads of its messages, still notify. */
+    public CompletableFuture<Void> muteExceptMentions(String conversation) {
+        return setMute(conversation, SetMuteRequest.newBuilder().setMuted(true).setExceptMentions(true));
+    }
+
+    /** Like {@link #muteExceptMentions(String)}, until a time. A time in the past unmutes the conversation. */
+    public CompletableFuture<Void> muteExceptMentions(String conversation, Instant until) {
+        return setMute(conversation, mutedUntil(until).setExceptMentions(true));
+    }
+
+    private static SetMuteRequest.Builder mutedUntil(Instant until) {
+        return SetMuteRequest.newBuilder()
+                .setMuted(true)
+                .setUntilMs(Math.max(1, TimeUnit.MILLISECONDS.convert(Duration.between(Instant.EPOCH, until))));
     }
 
     /** Ends a conversation's mute if there is one. */
     public CompletableFuture<Void> unmute(String conversation) {
-        return setMute(conversation, false, 0);
+        return setMute(conversation, SetMuteRequest.newBuilder());
     }
 
-    private CompletableFuture<Void> setMute(String conversation, boolean muted, long untilMs) {
-        SetMuteRequest request = SetMuteRequest.newBuilder()
-                .setConversation(SessionClient.fold(conversation))
-                .setMuted(muted)
-                .setUntilMs(untilMs)
-                .build();
+    private CompletableFuture<Void> setMute(String conversation, SetMuteRequest.Builder mute) {
+        SetMuteRequest request =
+                mute.setConversation(SessionClient.fold(conversation)).build();
         return queries.call(Rpc.SET_MUTE, request).thenApply(done -> null);
     }
 
@@ -223,6 +241,23 @@ public final class Chat {
     /** Ends the watch. A listener call that has begun finishes normally. */
     public void unwatch() {
         signals.watch(Watch.getDefaultInstance(), null);
+    }
+
+    /**
+     * Passes every message of a channel after a sequence to the listener, once and in order. The router pushes new messages, and the client reads
+     * all others from the history: at the start, after a reconnect, and if the listener falls behind. The watch needs {@link TokenScope#RECEIVE}, and
+     * neither a subscription nor {@link #watch}. Starting or closing it causes a {@link ChatListener#onCatchUp}.
+     *
+     * @param afterSequence the last message that the caller already has; 0 starts with the oldest stored message
+     * @throws IllegalArgumentException if the name is not valid, or the sequence is negative
+     * @throws IllegalStateException if this client already watches the channel, or 100 others
+     */
+    public ChannelWatch watchChannel(String channel, long afterSequence, ChannelListener listener) {
+        String name = SessionClient.fold(channel);
+        if (!NAME.matcher(name).matches()) {
+            throw new IllegalArgumentException("not the name of a channel: " + channel);
+        }
+        return channels.watch(name, timeline(name), Timeline.position(afterSequence), Objects.requireNonNull(listener));
     }
 
     /** Returns the presence of up to 1,000 peers, in the given order. */

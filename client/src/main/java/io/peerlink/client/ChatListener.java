@@ -23,8 +23,16 @@ public interface ChatListener {
     /** Called with the current presence of each watched peer, and then with each change. */
     default void onPresence(Presence presence) {}
 
-    /** Called when messages were edited, retracted or reacted to, also by this client. Read {@link Timeline#changes}. One call can stand for several changes. */
+    /** Called when messages were edited, retracted, reacted to or replied to, also by this client. Read {@link Timeline#changes}. One call can stand for several changes. */
     default void onChanged(String conversation) {}
+
+    /**
+     * Called when a channel that this client does not {@linkplain Chat#watchChannel watch} has messages up to a sequence. One call can stand for
+     * many messages. Read {@link Chat#conversations}. The default implementation calls {@link #onChanged}.
+     */
+    default void onNewMessages(String channel, long lastSequence) {
+        onChanged(channel);
+    }
 
     /** Called when the settings or members of a group or a queue changed, or this peer's own invitation, role or ban. */
     default void onGroupChanged(String group) {}

@@ -78,13 +78,17 @@ final class ChatSignals {
                 call(() -> target.onTyping(typing.getConversation(), typing.getPeer(), !typing.getStopped()));
             }
             case PRESENCE -> call(() -> target.onPresence(ViewMapper.presence(signal.getPresence())));
-            case CHANGED -> call(() -> target.onChanged(signal.getChanged().getConversation()));
+            case CHANGED -> {
+                String conversation = signal.getChanged().getConversation();
+                long last = signal.getChanged().getLastSequence();
+                call(last == 0 ? () -> target.onChanged(conversation) : () -> target.onNewMessages(conversation, last));
+            }
             case GROUP_CHANGED ->
                 call(() -> target.onGroupChanged(signal.getGroupChanged().getConversation()));
             case MUTE_CHANGED ->
                 call(() -> target.onMuteChanged(signal.getMuteChanged().getConversation()));
             case WATCHING -> call(target::onCatchUp);
-            case CANCELLED_JOB, KIND_NOT_SET -> {}
+            case CANCELLED_JOB, POSTED, WATCH_ENDED, KIND_NOT_SET -> {}
         }
     }
 

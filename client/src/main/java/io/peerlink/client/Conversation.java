@@ -18,6 +18,10 @@ import java.util.Optional;
  * @param revision as in {@link TimelinePage}; if it equals a device's revision, no message has changed
  * @param muted true if this peer has muted the conversation
  * @param mutedUntil when the mute ends, if it has an end
+ * @param mutedExceptMentions true if the conversation is muted, but mentions still notify
+ * @param unreadMentions the number of unread messages that mention this peer or reply in the thread of its message; {@code unreadIsMinimum} also applies to it
+ * @param channel true for a channel, which is also a group
+ * @param pairedWith in a room for two, the other user
  */
 public record Conversation(
         String id,
@@ -31,7 +35,44 @@ public record Conversation(
         String displayName,
         String revision,
         boolean muted,
-        Optional<Instant> mutedUntil) {
+        Optional<Instant> mutedUntil,
+        boolean mutedExceptMentions,
+        long unreadMentions,
+        boolean channel,
+        Optional<String> pairedWith) {
+    /** Creates an entry without mentions, for a conversation that is neither a channel nor a room for two. */
+    public Conversation(
+            String id,
+            String name,
+            boolean group,
+            Instant activeAt,
+            Optional<HistoryMessage> lastMessage,
+            long readUpTo,
+            long unread,
+            boolean unreadIsMinimum,
+            String displayName,
+            String revision,
+            boolean muted,
+            Optional<Instant> mutedUntil) {
+        this(
+                id,
+                name,
+                group,
+                activeAt,
+                lastMessage,
+                readUpTo,
+                unread,
+                unreadIsMinimum,
+                displayName,
+                revision,
+                muted,
+                mutedUntil,
+                false,
+                0,
+                false,
+                Optional.empty());
+    }
+
     /** Creates an entry without a display name, a revision or a mute. */
     public Conversation(
             String id,

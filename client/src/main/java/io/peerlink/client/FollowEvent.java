@@ -17,7 +17,7 @@ public sealed interface FollowEvent {
     record Message(String group, HistoryMessage message) implements FollowEvent {}
 
     /**
-     * A message that was reported before has been edited, retracted or reacted to. Replace the copy.
+     * A message that was reported before has been edited, retracted, reacted to or replied to. Replace the copy.
      *
      * @param group the group's name
      * @param message the message in its current form

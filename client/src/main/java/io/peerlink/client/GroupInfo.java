@@ -14,6 +14,8 @@ import java.util.Optional;
  * @param visibleAfter this peer's membership shows the messages after this sequence
  * @param title empty if the group has none
  * @param managedBy the JWT issuer whose {@link BackEnd} manages the group; empty for an ordinary group
+ * @param channel whether it is a {@linkplain GroupSettings#asChannel channel}
+ * @param pair whether it is a {@linkplain GroupSettings#asPair room for two}
  */
 public record GroupInfo(
         String name,
@@ -24,7 +26,34 @@ public record GroupInfo(
         Optional<GroupRole> role,
         long visibleAfter,
         String title,
-        Optional<String> managedBy) {
+        Optional<String> managedBy,
+        boolean channel,
+        boolean pair) {
+    /** Describes a group that is neither a channel nor a room for two. */
+    public GroupInfo(
+            String name,
+            boolean isPrivate,
+            boolean sharedHistory,
+            boolean announcements,
+            int members,
+            Optional<GroupRole> role,
+            long visibleAfter,
+            String title,
+            Optional<String> managedBy) {
+        this(
+                name,
+                isPrivate,
+                sharedHistory,
+                announcements,
+                members,
+                role,
+                visibleAfter,
+                title,
+                managedBy,
+                false,
+                false);
+    }
+
     /** Describes a group that no issuer manages. */
     public GroupInfo(
             String name,

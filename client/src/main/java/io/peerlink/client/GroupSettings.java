@@ -7,44 +7,71 @@ import java.util.Optional;
 /** The settings that {@link Groups#create} sets or {@link Groups#update} changes. The others keep their defaults or values. Immutable. */
 public final class GroupSettings {
     private final UpdateGroupRequest request;
+    private final boolean channel;
+    private final boolean pair;
 
-    private GroupSettings(UpdateGroupRequest.Builder request) {
+    private GroupSettings(UpdateGroupRequest.Builder request, boolean channel, boolean pair) {
         this.request = request.build();
+        this.channel = channel;
+        this.pair = pair;
     }
 
     /** Returns settings that change nothing. A new group is public, shares no history and lets every member send. */
     public static GroupSettings none() {
-        return new GroupSettings(UpdateGroupRequest.newBuilder());
+        return new GroupSettings(UpdateGroupRequest.newBuilder(), false, false);
     }
 
     /** Returns a copy that sets whether only invited peers can join. */
     public GroupSettings withPrivate(boolean isPrivate) {
-        return new GroupSettings(request.toBuilder().setPrivate(isPrivate));
+        return new GroupSettings(request.toBuilder().setPrivate(isPrivate), channel, pair);
     }
 
     /** Returns a copy that sets whether members can read messages from before they joined. Turning it on shares only later messages. */
     public GroupSettings withSharedHistory(boolean shared) {
-        return new GroupSettings(request.toBuilder().setSharedHistory(shared));
+        return new GroupSettings(request.toBuilder().setSharedHistory(shared), channel, pair);
     }
 
     /** Returns a copy that sets whether peers join as readers, and only admins and owners see the members and other peers' states. */
     public GroupSettings withAnnouncements(boolean announcements) {
-        return new GroupSettings(request.toBuilder().setAnnouncements(announcements));
+        return new GroupSettings(request.toBuilder().setAnnouncements(announcements), channel, pair);
     }
 
     /** Returns a copy that sets the title: up to 100 characters without control characters (BAD_REQUEST). An empty one removes it. */
     public GroupSettings withTitle(String title) {
-        return new GroupSettings(request.toBuilder().setTitle(title));
+        return new GroupSettings(request.toBuilder().setTitle(title), channel, pair);
     }
 
     /** Returns a copy that sets how long delivered messages are kept, including stored ones: from 1 second to the routers' maximum (BAD_RETENTION). */
     public GroupSettings withRetention(Duration time) {
-        return new GroupSettings(request.toBuilder().setRetentionMs(Retentions.wire(time)));
+        return new GroupSettings(request.toBuilder().setRetentionMs(Retentions.wire(time)), channel, pair);
     }
 
     /** Returns a copy that restores the routers' default retention. */
     public GroupSettings withDefaultRetention() {
-        return new GroupSettings(request.toBuilder().setRetentionMs(0));
+        return new GroupSettings(request.toBuilder().setRetentionMs(0), channel, pair);
+    }
+
+    /**
+     * Returns a copy that creates a channel: a group whose messages have no recipients, and whose history is always shared. Its members use
+     * {@link Chat#watchChannel} and the history. A group keeps its kind, so {@link Groups#update} refuses these settings.
+     */
+    public GroupSettings asChannel() {
+        return new GroupSettings(request.toBuilder(), true, pair);
+    }
+
+    /** Returns a copy that creates a room for two with {@link BackEnd#putGroup}. It never has more than two different users, and their blocks apply in it. */
+    public GroupSettings asPair() {
+        return new GroupSettings(request.toBuilder(), channel, true);
+    }
+
+    /** Returns true after {@link #asChannel}. */
+    public boolean isChannel() {
+        return channel;
+    }
+
+    /** Returns true after {@link #asPair}. */
+    public boolean isPair() {
+        return pair;
     }
 
     /** Returns the value of {@link #withPrivate}, if it was set. */

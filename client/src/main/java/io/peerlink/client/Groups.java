@@ -28,9 +28,12 @@ public final class Groups {
         this.queries = queries;
     }
 
-    /** Creates a group with this peer as its owner. Fails like {@link PeerLinkClient#createGroup}. */
+    /** Creates a group or a {@linkplain GroupSettings#asChannel channel} with this peer as its owner. Fails like {@link PeerLinkClient#createGroup}. */
     public CompletableFuture<Void> create(String group, GroupSettings settings) {
-        UpdateGroupRequest wanted = GroupMapper.update(SessionClient.fold(group), settings);
+        if (settings.isPair()) {
+            throw new IllegalArgumentException("only a back end can create a room for two");
+        }
+        UpdateGroupRequest wanted = GroupMapper.values(SessionClient.fold(group), settings);
         if (wanted.getSerializedSize() > REQUEST_BYTES_MAX) {
             return CompletableFuture.failedFuture(
                     group.length() > SessionClient.NAME_LENGTH_MAX
@@ -45,6 +48,7 @@ public final class Groups {
                 .setCreateGroup(CreateGroup.newBuilder()
                         .setGroup(wanted.getGroup())
                         .setPrivate(wanted.getPrivate())
+                        .setChannel(settings.isChannel())
                         .setTitle(wanted.getTitle())
                         .setRetentionMs(wanted.getRetentionMs())
                         .setSharedHistory(wanted.getSharedHistory())

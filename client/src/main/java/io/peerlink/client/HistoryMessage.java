@@ -12,6 +12,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -154,6 +155,26 @@ public final class HistoryMessage {
     /** Returns the message that this one answers, as the sender states it. */
     public Optional<MessageId> inReplyTo() {
         return opened().metadata().replyTarget();
+    }
+
+    /** For a reply in a thread, returns the sequence of the root. */
+    public OptionalLong thread() {
+        return run.getThread() == 0 ? OptionalLong.empty() : OptionalLong.of(run.getThread());
+    }
+
+    /** Returns the mentioned members in alphabetical order. */
+    public List<String> mentions() {
+        return List.copyOf(run.getMentionsList());
+    }
+
+    /** Returns the number of replies in this message's thread that this peer can read. Only the history and its changes have it. */
+    public long replies() {
+        return run.getReplies();
+    }
+
+    /** Returns the sequence of the last of the {@link #replies}. */
+    public OptionalLong lastReply() {
+        return run.getLastReply() == 0 ? OptionalLong.empty() : OptionalLong.of(run.getLastReply());
     }
 
     /** Returns a job's {@linkplain OutgoingMessage#withOrderKey order key}, if it has one. */

@@ -3,8 +3,10 @@ package io.peerlink.client;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 
 /** A received message, as passed to the {@link MessageHandler}. Thread-safe. */
@@ -58,6 +60,16 @@ public interface IncomingMessage {
     /** Returns the message that this one answers, as the sender states it. */
     default Optional<MessageId> inReplyTo() {
         return Optional.empty();
+    }
+
+    /** For a reply in a thread, returns the sequence of the root. */
+    default OptionalLong thread() {
+        return OptionalLong.empty();
+    }
+
+    /** Returns the mentioned members in alphabetical order. */
+    default List<String> mentions() {
+        return List.of();
     }
 
     /**

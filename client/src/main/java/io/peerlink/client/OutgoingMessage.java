@@ -8,6 +8,7 @@ import io.peerlink.protocol.v1.Header;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -35,6 +36,7 @@ public final class OutgoingMessage {
     private final boolean receipts;
     private final String idempotencyKey;
     private final String orderKey;
+    private final Addressing addressing;
 
     private OutgoingMessage(
             String to,
@@ -45,7 +47,9 @@ public final class OutgoingMessage {
             ContentMetadata metadata,
             boolean receipts,
             String idempotencyKey,
-            String orderKey) {
+            String orderKey,
+            Addressing addressing) {
+        this.addressing = addressing;
         this.orderKey = orderKey;
         this.idempotencyKey = idempotencyKey;
         this.receipts = receipts;
@@ -73,7 +77,8 @@ public final class OutgoingMessage {
                 ContentMetadata.NONE,
                 true,
                 "",
-                "");
+                "",
+                Addressing.NONE);
     }
 
     /**
@@ -86,7 +91,16 @@ public final class OutgoingMessage {
     public static OutgoingMessage bytes(String to, byte[] body, String contentType) {
         String type = contentType.equals(TEXT) ? "" : contentType;
         return new OutgoingMessage(
-                fold(to), body.clone(), type, Optional.empty(), false, ContentMetadata.NONE, true, "", "");
+                fold(to),
+                body.clone(),
+                type,
+                Optional.empty(),
+                false,
+                ContentMetadata.NONE,
+                true,
+                "",
+                "",
+                Addressing.NONE);
     }
 
     /**
@@ -96,7 +110,16 @@ public final class OutgoingMessage {
      */
     public OutgoingMessage withTtl(Duration limit) {
         return new OutgoingMessage(
-                to, body, contentType, Optional.of(limit), sealed, metadata, receipts, idempotencyKey, orderKey);
+                to,
+                body,
+                contentType,
+                Optional.of(limit),
+                sealed,
+                metadata,
+                receipts,
+                idempotencyKey,
+                orderKey,
+                addressing);
     }
 
     /**
@@ -122,7 +145,8 @@ public final class OutgoingMessage {
                 new ContentMetadata(headers, metadata.inReplyTo()),
                 receipts,
                 idempotencyKey,
-                orderKey);
+                orderKey,
+                addressing);
     }
 
     /** Returns a copy that names the message which it answers. Routers do not check that this message exists. In a sealed message they cannot read it, so answer a sealed request with {@link IncomingMessage#reply}. */
@@ -136,7 +160,8 @@ public final class OutgoingMessage {
                 new ContentMetadata(metadata.headers(), original.toString()),
                 receipts,
                 idempotencyKey,
-                orderKey);
+                orderKey,
+                addressing);
     }
 
     /**
@@ -144,7 +169,8 @@ public final class OutgoingMessage {
      * content. The recipient must be a peer, and the client must be built with {@link ClientBuilder#endToEnd}.
      */
     public OutgoingMessage sealed() {
-        return new OutgoingMessage(to, body, contentType, ttl, true, metadata, receipts, idempotencyKey, orderKey);
+        return new OutgoingMessage(
+                to, body, contentType, ttl, true, metadata, receipts, idempotencyKey, orderKey, addressing);
     }
 
     /**
@@ -152,7 +178,8 @@ public final class OutgoingMessage {
      * message's state.
      */
     public OutgoingMessage withoutReceipts() {
-        return new OutgoingMessage(to, body, contentType, ttl, sealed, metadata, false, idempotencyKey, orderKey);
+        return new OutgoingMessage(
+                to, body, contentType, ttl, sealed, metadata, false, idempotencyKey, orderKey, addressing);
     }
 
     /**
@@ -167,7 +194,7 @@ public final class OutgoingMessage {
         if (key.isEmpty() || key.length() > KEY_LENGTH_MAX || !key.chars().allMatch(c -> c >= ' ' && c <= '~')) {
             throw new IllegalArgumentException("the idempotency key must have 1 to 255 printable ASCII characters");
         }
-        return new OutgoingMessage(to, body, contentType, ttl, sealed, metadata, receipts, key, orderKey);
+        return new OutgoingMessage(to, body, contentType, ttl, sealed, metadata, receipts, key, orderKey, addressing);
     }
 
     /** Returns the idempotency key, if the message has one. */
@@ -187,7 +214,8 @@ public final class OutgoingMessage {
                 || key.chars().anyMatch(Character::isISOControl)) {
             throw new IllegalArgumentException("the order key must have 1 to 128 bytes without control characters");
         }
-        return new OutgoingMessage(to, body, contentType, ttl, sealed, metadata, receipts, idempotencyKey, key);
+        return new OutgoingMessage(
+                to, body, contentType, ttl, sealed, metadata, receipts, idempotencyKey, key, addressing);
     }
 
     /** Returns the order key, if the job has one. */
@@ -195,8 +223,52 @@ public final class OutgoingMessage {
         return orderKey.isEmpty() ? Optional.empty() : Optional.of(orderKey);
     }
 
+    /**
+     * Returns a copy that replies in the thread of a message of the same conversation. A reply to a reply joins its thread. The send fails with
+     * UNKNOWN_MESSAGE unless this peer can read that message. Routers see the thread even in a {@link #sealed()} message, and no signature covers it.
+     *
+     * @param sequence the {@link MessageId#sequence} of the thread's root or of one of its replies
+     * @throws IllegalArgumentException if the sequence is not positive
+     */
+    public OutgoingMessage inThread(long sequence) {
+        if (sequence < 1) {
+            throw new IllegalArgumentException("the thread must be the sequence of a message: " + sequence);
+        }
+        return with(new Addressing(sequence, addressing.mentions(), addressing.needsRecipients()));
+    }
+
+    /**
+     * Returns a copy that mentions these peers, in place of any earlier list. The routers drop non-members, and peers that block this one. They
+     * see the names even in a {@link #sealed()} message, and no signature covers them.
+     *
+     * @param peers up to 50 peer names (BAD_MENTIONS)
+     */
+    public OutgoingMessage withMentions(Collection<String> peers) {
+        List<String> names =
+                peers.stream().map(OutgoingMessage::fold).distinct().toList();
+        return with(new Addressing(addressing.thread(), names, addressing.needsRecipients()));
+    }
+
+    /**
+     * Returns a copy that a channel refuses with NO_RECIPIENTS, so that nothing is stored. Use it if you will wait for a delivery. Every
+     * {@linkplain PeerLinkClient#request request} has this setting.
+     */
+    public OutgoingMessage requiringRecipients() {
+        return with(new Addressing(addressing.thread(), addressing.mentions(), true));
+    }
+
+    private OutgoingMessage with(Addressing changed) {
+        return new OutgoingMessage(
+                to, body, contentType, ttl, sealed, metadata, receipts, idempotencyKey, orderKey, changed);
+    }
+
+    Addressing addressing() {
+        return addressing;
+    }
+
     OutgoingMessage withContentType(String type) {
-        return new OutgoingMessage(to, body, type, ttl, sealed, metadata, receipts, idempotencyKey, orderKey);
+        return new OutgoingMessage(
+                to, body, type, ttl, sealed, metadata, receipts, idempotencyKey, orderKey, addressing);
     }
 
     boolean wantsReceipts() {
@@ -251,7 +323,7 @@ public final class OutgoingMessage {
         }
         return body.length > bodyBytesMax
                 ? Optional.of(PendingRequest.tooLarge(body.length, bodyBytesMax))
-                : metadata.validate();
+                : metadata.validate().or(addressing::validate);
     }
 
     ContentMetadata metadata() {
@@ -269,7 +341,8 @@ public final class OutgoingMessage {
     }
 
     OutgoingMessage withoutBody() {
-        return new OutgoingMessage(to, NO_BODY, contentType, ttl, sealed, metadata, receipts, idempotencyKey, orderKey);
+        return new OutgoingMessage(
+                to, NO_BODY, contentType, ttl, sealed, metadata, receipts, idempotencyKey, orderKey, addressing);
     }
 
     private static String fold(String name) {
@@ -294,6 +367,7 @@ public final class OutgoingMessage {
                 && ttl.equals(that.ttl)
                 && sealed == that.sealed
                 && orderKey.equals(that.orderKey)
+                && addressing.equals(that.addressing)
                 && receipts == that.receipts
                 && idempotencyKey.equals(that.idempotencyKey)
                 && metadata.equals(that.metadata);

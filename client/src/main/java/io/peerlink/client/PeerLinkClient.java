@@ -95,7 +95,7 @@ public interface PeerLinkClient extends AutoCloseable {
      * survives a failover. The request has the timeout as its time to live, and no receipts. This client's subscription skips
      * replies to its pending requests and to the last 10,000 finished ones.
      *
-     * <p>The future fails like {@link #sendAsync}, with WINDOW_FULL beyond 10,000 pending requests, or with a
+     * <p>The future fails like {@link #sendAsync}, with NO_RECIPIENTS for a channel, with WINDOW_FULL beyond 10,000 pending requests, or with a
      * {@link NoReplyException} that has the request's state. For a sealed request, it fails with UNVERIFIED_REPLY unless the
      * recipient sealed the reply. The first call enables {@link ClientBuilder#reportFailures}.
      *
@@ -252,7 +252,7 @@ public interface PeerLinkClient extends AutoCloseable {
 
     /**
      * Blocks direct messages and invitations from a peer. That peer gets UNKNOWN_NAME, as if this one did not exist.
-     * Group messages are not blocked. Fails with TOO_MANY_BLOCKED.
+     * Group messages are blocked only in a room for two. Fails with TOO_MANY_BLOCKED.
      */
     CompletableFuture<Void> block(String peer);
 
@@ -281,12 +281,12 @@ public interface PeerLinkClient extends AutoCloseable {
     /**
      * Marks a conversation as read up to the given message. For a message that was just received, the future completes
      * only after the client has sent its acknowledgement, so a handler must not wait for it. Messages that are not
-     * acknowledged stay unread. Fails with NOT_DELIVERED if the conversation has no such message.
+     * acknowledged stay unread. Fails with NOT_DELIVERED if the conversation has no such message. A channel needs no acknowledgement.
      */
     CompletableFuture<ReadMark> markRead(MessageId upTo);
 
     /**
-     * Marks as read all messages of a conversation that were acknowledged or passed to the handler.
+     * Marks as read all messages of a conversation that were acknowledged or passed to the handler. In a channel, it marks all messages.
      *
      * @param conversation the other peer's name, a group's name, or a conversation id such as {@code alice~bob}
      */

@@ -64,7 +64,7 @@ final class RequestReply implements Replies {
         return pending.request(
                 deadlineNanos,
                 () -> client.submit(
-                        message.withTtl(ttl(timeout)).withoutReceipts(),
+                        message.withTtl(ttl(timeout)).withoutReceipts().requiringRecipients(),
                         true,
                         replyDeadline - sendDeadline < 0 ? replyDeadline : sendDeadline,
                         false));

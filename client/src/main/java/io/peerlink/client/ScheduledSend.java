@@ -3,8 +3,10 @@ package io.peerlink.client;
 import io.peerlink.client.encryption.Opener;
 import io.peerlink.client.session.ViewMapper;
 import io.peerlink.protocol.v1.ScheduledMessage;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /** A pending schedule with everything that its sender wrote. See {@link OwnData#scheduled}. Thread-safe. */
 public final class ScheduledSend {
@@ -42,6 +44,16 @@ public final class ScheduledSend {
     /** Returns the message that this one answers. */
     public Optional<MessageId> inReplyTo() {
         return message.inReplyTo();
+    }
+
+    /** Returns the message in whose thread this one will reply. */
+    public OptionalLong thread() {
+        return message.thread();
+    }
+
+    /** Returns the names that the sender gave. The routers resolve them when the message is sent. */
+    public List<String> mentions() {
+        return message.mentions();
     }
 
     /** Returns the job's order key. */

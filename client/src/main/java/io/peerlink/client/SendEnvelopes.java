@@ -35,6 +35,9 @@ final class SendEnvelopes {
                 .setTo(message.to())
                 .setContentType(message.wireContentType())
                 .setNoReceipts(!message.wantsReceipts())
+                .setThread(message.addressing().thread())
+                .addAllMentions(message.addressing().mentions())
+                .setNeedsRecipients(message.addressing().needsRecipients())
                 .setOrderKey(message.orderKey().orElse(""))
                 .setIdempotencyKey(message.idempotencyKey().orElse(""));
         message.ttl().ifPresent(ttl -> send.setTtlMs(Math.max(1, ttl.toMillis())));

@@ -85,7 +85,8 @@ final class SessionClient implements PeerLinkClient {
                 this,
                 session.queries(),
                 opener,
-                new ChatSignals(session, callbacks.newLane(), opener, callbacks::onError));
+                new ChatSignals(session, callbacks.newLane(), opener, callbacks::onError),
+                new ChannelWatches(session, new Groups(this, session.queries()), callbacks));
         parts.inbox().replyWith(requests);
         parts.receipts()
                 .pollWith(new TrackerPoller(

@@ -4,7 +4,9 @@ import io.peerlink.client.encryption.Opener;
 import io.peerlink.client.session.Queries;
 import io.peerlink.client.session.Rpc;
 import io.peerlink.protocol.v1.GetHistoryRequest;
+import io.peerlink.protocol.v1.GetHistoryResponse;
 import io.peerlink.protocol.v1.ListChangesRequest;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -16,10 +18,18 @@ import java.util.concurrent.CompletableFuture;
 public final class Timeline {
     private final String conversation;
     private final boolean states;
+    /** Has only the fields that select messages by their thread or mentions. */
+    private final GetHistoryRequest filter;
+
     private final Queries queries;
     private final Opener opener;
 
     Timeline(String conversation, boolean states, Queries queries, Opener opener) {
+        this(conversation, states, GetHistoryRequest.getDefaultInstance(), queries, opener);
+    }
+
+    private Timeline(String conversation, boolean states, GetHistoryRequest filter, Queries queries, Opener opener) {
+        this.filter = filter;
         this.conversation = conversation;
         this.states = states;
         this.queries = queries;
@@ -28,7 +38,35 @@ public final class Timeline {
 
     /** Returns a copy whose queries, except {@link #changes}, also fill {@link HistoryMessage#states}. Their cost grows with the group. */
     public Timeline withStates() {
-        return new Timeline(conversation, true, queries, opener);
+        return new Timeline(conversation, true, filter, queries, opener);
+    }
+
+    /**
+     * Returns a copy whose pages have only the replies in a thread, without its root. Like {@link #withoutReplies} and {@link #mentioningMe}, it
+     * replaces an earlier filter, and does not affect {@link #message} and {@link #changes}. A filtered page can be short or empty although more
+     * follow, so continue from {@link TimelinePage#next}. Routers before version 0.7.0 cause UPGRADE_PENDING.
+     *
+     * @throws IllegalArgumentException if the root's sequence is not positive
+     */
+    public Timeline thread(long root) {
+        if (root < 1) {
+            throw new IllegalArgumentException("the thread must be the sequence of a message: " + root);
+        }
+        return filtered(GetHistoryRequest.newBuilder().setThread(root));
+    }
+
+    /** Returns a copy whose pages have only the messages that are not replies in a thread. See {@link #thread}. */
+    public Timeline withoutReplies() {
+        return filtered(GetHistoryRequest.newBuilder().setThread(0));
+    }
+
+    /** Returns a copy whose pages have only the messages of others that mention this peer, or reply in the thread of its message. See {@link #thread}. */
+    public Timeline mentioningMe() {
+        return filtered(GetHistoryRequest.newBuilder().setMentionsMe(true));
+    }
+
+    private Timeline filtered(GetHistoryRequest.Builder by) {
+        return new Timeline(conversation, states, by.build(), queries, opener);
     }
 
     /** Returns the newest messages, oldest first. The page is empty for a peer with which there is no message yet. */
@@ -38,18 +76,18 @@ public final class Timeline {
 
     /** Returns the newest messages below a sequence, oldest first. The sequence 0 sets no bound. */
     public CompletableFuture<TimelinePage> before(long sequence, int limit) {
-        return history(GetHistoryRequest.newBuilder().setBeforeSequence(position(sequence)), limit);
+        return history(filter.toBuilder().setBeforeSequence(position(sequence)), limit);
     }
 
     /** Returns the oldest messages above a sequence, oldest first. */
     public CompletableFuture<TimelinePage> after(long sequence, int limit) {
-        return history(GetHistoryRequest.newBuilder().setAfterSequence(position(sequence)), limit);
+        return history(filter.toBuilder().setAfterSequence(position(sequence)), limit);
     }
 
     /** Returns one message. Fails with UNKNOWN_MESSAGE if it is not stored or this peer may not read it. */
     public CompletableFuture<HistoryMessage> message(long sequence) {
         MessageId id = new MessageId(conversation, sequence);
-        return after(sequence - 1, 1)
+        return history(GetHistoryRequest.newBuilder().setAfterSequence(sequence - 1), 1)
                 .thenApply(page -> page.messages().stream()
                         .filter(message -> message.id().sequence() == sequence)
                         .findFirst()
@@ -61,7 +99,7 @@ public final class Timeline {
     }
 
     /**
-     * Returns the messages that were retracted, edited or reacted to since a revision, in the order of their last change. Fails with
+     * Returns the messages that were retracted, edited, reacted to or replied to since a revision, in the order of their last change. Fails with
      * REVISION_EXPIRED if the device must discard its copy and reload.
      */
     public CompletableFuture<TimelinePage> changes(String since, int limit) {
@@ -80,15 +118,21 @@ public final class Timeline {
 
     private CompletableFuture<TimelinePage> history(GetHistoryRequest.Builder request, int limit) {
         request.setConversation(conversation).setByName(true).setStates(states).setPageSize(Reads.pageSize(limit));
-        return queries.call(Rpc.GET_HISTORY, request.build())
-                .thenApply(page -> new TimelinePage(
-                        HistoryMessage.all(page.getMessagesList(), opener),
-                        page.getMore(),
-                        page.getRevision(),
-                        page.getTrimmedUpTo()));
+        boolean forwards = request.hasAfterSequence();
+        return queries.call(Rpc.GET_HISTORY, request.build()).thenApply(response -> page(response, forwards));
     }
 
-    private static long position(long sequence) {
+    private TimelinePage page(GetHistoryResponse response, boolean forwards) {
+        List<HistoryMessage> messages = HistoryMessage.all(response.getMessagesList(), opener);
+        long next = response.getNextSequence();
+        // The routers name the next sequence only for a filtered page.
+        if (response.getMore() && next == 0 && !messages.isEmpty()) {
+            next = messages.get(forwards ? messages.size() - 1 : 0).id().sequence();
+        }
+        return new TimelinePage(messages, response.getMore(), response.getRevision(), response.getTrimmedUpTo(), next);
+    }
+
+    static long position(long sequence) {
         if (sequence < 0) {
             throw new IllegalArgumentException("the sequence must not be negative: " + sequence);
         }

@@ -10,8 +10,10 @@ import io.peerlink.client.encryption.Opened;
 import io.peerlink.protocol.v1.Messages;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 
 /** The application's view of a received message. Immutable except for its entry, which the inbox guards. */
@@ -90,6 +92,16 @@ final class InboxMessage implements IncomingMessage {
     @Override
     public Optional<MessageId> inReplyTo() {
         return opened.metadata().replyTarget();
+    }
+
+    @Override
+    public OptionalLong thread() {
+        return run.getThread() == 0 ? OptionalLong.empty() : OptionalLong.of(run.getThread());
+    }
+
+    @Override
+    public List<String> mentions() {
+        return List.copyOf(run.getMentionsList());
     }
 
     @Override

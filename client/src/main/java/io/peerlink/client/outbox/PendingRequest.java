@@ -153,7 +153,7 @@ public abstract sealed class PendingRequest {
 
         private final CompletableFuture<SendReceipt> future = new CompletableFuture<>();
         private final @Nullable CompletableFuture<AcceptedSchedule> scheduled;
-        private final Send send;
+        private volatile Send send;
         private final int bytes;
         private final boolean direct;
         private volatile @Nullable ByteString body;
@@ -208,9 +208,19 @@ public abstract sealed class PendingRequest {
             return send.getHeadersCount() > 0
                     || !send.getInReplyTo().isEmpty()
                     || send.getNoReceipts()
+                    || send.getMentionsCount() > 0
                     || !send.getOrderKey().isEmpty()
                     || hasKey()
                     || send.hasSchedule();
+        }
+
+        private String newestFeatures() {
+            if (send.getThread() != 0 || send.getMentionsCount() > 0) {
+                return "threads and mentions";
+            }
+            return hasKey() || send.hasSchedule()
+                    ? "idempotency keys and schedules"
+                    : "headers, replies and sends without receipts";
         }
 
         private boolean hasKey() {
@@ -219,6 +229,11 @@ public abstract sealed class PendingRequest {
 
         @Override
         void routerSupports(int format) {
+            if (format < RecentRequests.CHANNELS_FORMAT && send.getNeedsRecipients()) {
+                // A cluster with such a router has no channel. The field stays cleared, so that every resend is
+                // identical.
+                send = send.toBuilder().clearNeedsRecipients().build();
+            }
             withheld = RecentRequests.isTooNew(send, format);
         }
 
@@ -289,10 +304,7 @@ public abstract sealed class PendingRequest {
                     tooOld
                             ? new PeerLinkException(
                                     ErrorCode.UPGRADE_PENDING,
-                                    "the leader is too old for "
-                                            + (hasKey() || send.hasSchedule()
-                                                    ? "idempotency keys and schedules"
-                                                    : "headers, replies and sends without receipts"),
+                                    "the leader is too old for " + newestFeatures(),
                                     "Retry when every router runs the new version.",
                                     true)
                             : withName(send.getTo(), error));

@@ -35,7 +35,9 @@ public final class GroupMapper {
                 info.getRoleValue() == 0 ? Optional.empty() : Optional.of(role(info.getRole())),
                 info.getVisibleAfter(),
                 info.getTitle(),
-                Optional.of(info.getManagedBy()).filter(issuer -> !issuer.isEmpty()));
+                Optional.of(info.getManagedBy()).filter(issuer -> !issuer.isEmpty()),
+                info.getChannel(),
+                info.getPair());
     }
 
     public static GroupMember member(Member member) {
@@ -68,6 +70,18 @@ public final class GroupMapper {
     }
 
     public static UpdateGroupRequest update(String group, GroupSettings settings) {
+        if (settings.isChannel() || settings.isPair()) {
+            throw new IllegalArgumentException("an existing group cannot become a channel or a room for two");
+        }
+        return values(group, settings);
+    }
+
+    /** Returns the settings except the kind of room. */
+    public static UpdateGroupRequest values(String group, GroupSettings settings) {
+        // The requests that create a group cannot tell "not shared" from "not set".
+        if (settings.isChannel() && !settings.sharedHistory().orElse(true)) {
+            throw new IllegalArgumentException("a channel always shares its history");
+        }
         UpdateGroupRequest.Builder request = UpdateGroupRequest.newBuilder().setGroup(group);
         settings.isPrivate().ifPresent(request::setPrivate);
         settings.sharedHistory().ifPresent(request::setSharedHistory);
@@ -81,11 +95,13 @@ public final class GroupMapper {
         if (!settings.isPrivate().orElse(true)) {
             throw new IllegalArgumentException("a new managed group is always private");
         }
-        UpdateGroupRequest wanted = update(group, settings);
+        UpdateGroupRequest wanted = values(group, settings);
         return PutGroupRequest.newBuilder()
                 .setIssuer(issuer)
                 .setGroup(group)
                 .addAllMembers(members)
+                .setChannel(settings.isChannel())
+                .setPair(settings.isPair())
                 .setTitle(wanted.getTitle())
                 .setRetentionMs(wanted.getRetentionMs())
                 .setSharedHistory(wanted.getSharedHistory())

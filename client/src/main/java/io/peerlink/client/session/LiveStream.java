@@ -11,6 +11,7 @@ import io.peerlink.client.PeerLinkException;
 import io.peerlink.client.inbox.CursorAcker;
 import io.peerlink.client.inbox.Inbox;
 import io.peerlink.client.outbox.Outbox;
+import io.peerlink.client.outbox.RecentRequests;
 import io.peerlink.protocol.v1.Attached;
 import io.peerlink.protocol.v1.ClientFrame;
 import io.peerlink.protocol.v1.CursorAck;
@@ -143,7 +144,10 @@ final class LiveStream implements Connection.Events {
     }
 
     /** Selects this stream's signals, unless the router is too old to send any. */
-    void watch(Watch selection) {
+    void watch(Watch.Builder selection) {
+        if (attached.getSupportedFormat() < RecentRequests.CHANNELS_FORMAT) {
+            selection.clearChannels();
+        }
         if (attached.getSupportedFormat() >= SIGNALS_FORMAT) {
             send(ClientFrame.newBuilder().setWatch(selection));
         }

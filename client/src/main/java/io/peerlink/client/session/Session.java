@@ -64,6 +64,7 @@ public final class Session implements InboxHost, LeaderSearch.Owner, LiveStream.
     private final AtomicBoolean wakeScheduled = new AtomicBoolean();
     private final AtomicBoolean closing = new AtomicBoolean();
     private final CompletableFuture<Void> closed = new CompletableFuture<>();
+    private final CompletableFuture<PeerLinkException> ended = new CompletableFuture<>();
     private volatile CompletableFuture<Attachment> attached = new CompletableFuture<>();
     private final Drains drains = new Drains();
     private volatile SessionState state = new SessionState.Searching();
@@ -71,6 +72,8 @@ public final class Session implements InboxHost, LeaderSearch.Owner, LiveStream.
     private @Nullable Inbox inbox;
     private @Nullable Watch watch;
     private Consumer<Signal> signals = signal -> {};
+    private List<String> channels = List.of();
+    private Consumer<Signal> channelSignals = signal -> {};
     private final Set<Consumer<CancelledJob>> cancelledJobs = new LinkedHashSet<>();
     private long incarnation;
     private int gaps;
@@ -132,11 +135,32 @@ public final class Session implements InboxHost, LeaderSearch.Owner, LiveStream.
         });
     }
 
+    /** Selects the channels of this and every later stream. {@code listener} gets their signals and {@code Watching}, on the session thread. Any thread. */
+    public void watchChannels(List<String> names, Consumer<Signal> listener) {
+        thread.execute(() -> {
+            // An empty selection must also reach the router.
+            watch = watch == null ? Watch.getDefaultInstance() : watch;
+            channels = names;
+            channelSignals = listener;
+            liveStream().ifPresent(this::sendWatch);
+        });
+    }
+
+    /** Completes on the session thread with the reason, once the session is refused or closed. Any thread. */
+    public CompletableFuture<PeerLinkException> ended() {
+        return ended;
+    }
+
     @Override
     public void onSignal(Signal signal) {
         if (signal.hasCancelledJob()) {
             cancelledJobs.forEach(listener -> listener.accept(signal.getCancelledJob()));
+        } else if (signal.hasPosted() || signal.hasWatchEnded()) {
+            channelSignals.accept(signal);
         } else {
+            if (signal.hasWatching()) {
+                channelSignals.accept(signal);
+            }
             signals.accept(signal);
         }
     }
@@ -152,12 +176,10 @@ public final class Session implements InboxHost, LeaderSearch.Owner, LiveStream.
     }
 
     private void sendWatch(LiveStream stream) {
-        if (!cancelledJobs.isEmpty()) {
+        if (watch != null || !cancelledJobs.isEmpty()) {
             stream.watch((watch == null ? Watch.newBuilder() : watch.toBuilder())
-                    .setCancelledJobs(true)
-                    .build());
-        } else if (watch != null) {
-            stream.watch(watch);
+                    .setCancelledJobs(!cancelledJobs.isEmpty())
+                    .addAllChannels(channels));
         }
     }
 
@@ -503,6 +525,7 @@ public final class Session implements InboxHost, LeaderSearch.Owner, LiveStream.
         outbox.close(error);
         queries.close(error);
         calls.close(error);
+        ended.complete(error);
         listener.onEvent(new ConnectionEvent.Refused(error));
         failAttached(error);
         if (closing.get()) {
@@ -560,6 +583,7 @@ public final class Session implements InboxHost, LeaderSearch.Owner, LiveStream.
         queries.close(error);
         calls.close(error);
         drains.fail(error);
+        ended.complete(error);
         failAttached(error);
         listener.onEvent(new ConnectionEvent.Closed());
         thread.stop();
