@@ -41,6 +41,24 @@ test("two agents", async (t) => {
     assert.equal((await unanswered).delivered, true);
   });
 
+  await t.test("an agent replies in a thread, mentions a peer, and filters the history", async () => {
+    const root = await alice.call("send", { to: "bob", text: "topic" });
+    const thread = Number(root.id.split("/")[1]);
+    const reply = await alice.call("send", { to: "bob", text: "detail", thread, mentions: ["bob"] });
+    for (const id of [root.id, reply.id]) {
+      assert.equal((await bob.next()).id, id);
+      await bob.call("confirm", { ids: [id] });
+    }
+
+    for (const filter of [{ thread }, { mentions: true }]) {
+      const { messages } = await bob.call("history", { with: "alice", ...filter });
+      const shown = messages.map((message) => [message.id, message.thread, message.mentions]);
+      assert.deepEqual(shown, [[reply.id, thread, ["bob"]]]);
+    }
+    const { messages } = await bob.call("history", { with: "alice", thread: 0, limit: 1 });
+    assert.deepEqual([messages[0].id, messages[0].replies], [root.id, 1]);
+  });
+
   await t.test("an agent cancels a schedule, and a message that the recipient has prefetched", async () => {
     const { schedule, state } = await alice.call("send", { to: "bob", text: "later", delay_seconds: 3600 });
     assert.equal(state, "SCHEDULED");

@@ -1,5 +1,6 @@
 package io.peerlink.cli.mcp;
 
+import io.peerlink.cli.output.MessageLabels;
 import io.peerlink.client.Encryption;
 import io.peerlink.client.HistoryMessage;
 import io.peerlink.client.IncomingMessage;
@@ -33,7 +34,8 @@ record Envelope(
         boolean retracted,
         boolean withheld,
         Optional<Instant> editedAt,
-        List<Reaction> reactions) {
+        List<Reaction> reactions,
+        MessageLabels labels) {
 
     static Envelope of(IncomingMessage message) {
         byte[] body = message.body();
@@ -51,7 +53,8 @@ record Envelope(
                 false,
                 false,
                 message.editedAt(),
-                List.of());
+                List.of(),
+                MessageLabels.of(message));
     }
 
     static Envelope of(HistoryMessage message) {
@@ -70,7 +73,8 @@ record Envelope(
                 message.isRetracted(),
                 message.isWithheld(),
                 message.editedAt(),
-                message.reactions());
+                message.reactions(),
+                MessageLabels.of(message));
     }
 
     static Envelope of(Job job) {
@@ -89,7 +93,8 @@ record Envelope(
                 false,
                 false,
                 Optional.empty(),
-                List.of());
+                List.of(),
+                MessageLabels.NONE);
     }
 
     /** Returns true if the message is streamed, and was still growing when this copy was read. */

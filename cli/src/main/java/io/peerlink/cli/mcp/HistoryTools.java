@@ -1,12 +1,15 @@
 package io.peerlink.cli.mcp;
 
+import io.peerlink.cli.connect.History;
 import io.peerlink.client.Conversation;
 import io.peerlink.client.HistoryPage;
 import io.peerlink.client.Page;
 import io.peerlink.client.PeerLinkClient;
+import io.peerlink.client.Timeline;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 
 /** The tools that query messages without receiving them. */
 record HistoryTools(PeerLinkClient client, MessageLookup lookup, MessageViews views) {
@@ -27,7 +30,13 @@ record HistoryTools(PeerLinkClient client, MessageLookup lookup, MessageViews vi
                         Parameter.word("with", "The name of a peer or a group."),
                         limit,
                         Parameter.integer(
-                                "before", "next_before from the previous page, for older messages.", 1, 1L << 53)),
+                                "before", "next_before from the previous page, for older messages.", 1, 1L << 53),
+                        Parameter.integer(
+                                "thread",
+                                "Only the replies to the message with this number. 0 returns only the messages that are not replies.",
+                                0,
+                                1L << 53),
+                        Parameter.flag("mentions", "Only the messages that mention you or reply to your messages.")),
                 Tool.query(
                         "conversations",
                         "List your conversations with unread counts and last messages, most recently active first.",
@@ -48,8 +57,7 @@ record HistoryTools(PeerLinkClient client, MessageLookup lookup, MessageViews vi
     }
 
     private Fields history(ToolCall call) throws InterruptedException {
-        HistoryPage page =
-                call.await(client.history(call.text("with"), call.number("before", 0), call.integer("limit", 20)));
+        HistoryPage page = call.await(read(call));
         List<Envelope> all = page.messages().stream().map(Envelope::of).toList();
         List<Envelope> newestFirst = new ArrayList<>(all);
         Collections.reverse(newestFirst);
@@ -60,6 +68,23 @@ record HistoryTools(PeerLinkClient client, MessageLookup lookup, MessageViews vi
             result.put("next_before", shown.get(0).id().sequence());
         }
         return result;
+    }
+
+    private CompletableFuture<HistoryPage> read(ToolCall call) {
+        long before = call.number("before", 0);
+        int limit = call.integer("limit", 20);
+        if (!call.has("thread") && !call.flag("mentions")) {
+            return client.history(call.text("with"), before, limit);
+        }
+        if (call.has("thread") && call.flag("mentions")) {
+            throw ToolException.badArgument("give either 'thread' or 'mentions'");
+        }
+        Timeline all = client.chat().timeline(call.text("with"));
+        if (call.flag("mentions")) {
+            return History.latest(all.mentioningMe(), before, limit);
+        }
+        long root = call.number("thread", 0);
+        return History.latest(root == 0 ? all.withoutReplies() : all.thread(root), before, limit);
     }
 
     private Fields conversations(ToolCall call) throws InterruptedException {
@@ -77,6 +102,9 @@ record HistoryTools(PeerLinkClient client, MessageLookup lookup, MessageViews vi
                 .put("with", conversation.name())
                 .put("kind", conversation.group() ? "group" : "peer")
                 .put("unread", conversation.unread())
+                .putIf(conversation.unreadMentions() > 0, "unread_mentions", conversation.unreadMentions())
+                .putIf(conversation.channel(), "channel", true)
+                .put("paired_with", conversation.pairedWith())
                 .putIf(conversation.unreadIsMinimum(), "unread_is_minimum", true)
                 .put(
                         "last_message",

@@ -66,6 +66,7 @@ final class MessageViews {
             Envelope message = messages.get(count);
             room -= Math.min(textMax, length(message.text().orElse("")))
                     + message.headers().toString().length()
+                    + String.join(",", message.labels().mentions()).length()
                     + message.reactions().stream()
                             .mapToInt(reaction -> reaction.toString().length())
                             .sum();
@@ -92,6 +93,7 @@ final class MessageViews {
                 .putIf(message.withheld(), "withheld", true)
                 .putIf(message.isOpen(), "unfinished", OPEN)
                 .putIf(message.isAborted(), "unfinished", ABORTED);
+        message.labels().fields().forEach(view::put);
         if (message.retracted()) {
             return view.put("retracted", true);
         }

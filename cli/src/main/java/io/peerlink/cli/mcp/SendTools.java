@@ -39,6 +39,15 @@ record SendTools(PeerLinkClient client, Mailbox mailbox, MessageLookup lookup, M
                         text,
                         Parameter.word("in_reply_to", "The id of a message that this one answers.")
                                 .optional(),
+                        Parameter.integer(
+                                "thread",
+                                "Reply in the thread of this message: the number after the / in its id.",
+                                1,
+                                1L << 53),
+                        Parameter.words(
+                                        "mentions",
+                                        "The names of up to 50 members to notify. Names in the text notify nobody.")
+                                .optional(),
                         ttl,
                         orderKey,
                         Parameter.seconds(
@@ -72,7 +81,7 @@ record SendTools(PeerLinkClient client, Mailbox mailbox, MessageLookup lookup, M
 
     private Fields send(ToolCall call) throws InterruptedException {
         if (!call.has("delay_seconds")) {
-            return sent(submit(call));
+            return sent(call.await(client.sendAsync(admit(call))));
         }
         return schedule(call.await(client.schedules().sendAfter(admit(call), call.seconds("delay_seconds", 0))));
     }
@@ -95,14 +104,14 @@ record SendTools(PeerLinkClient client, Mailbox mailbox, MessageLookup lookup, M
                 .putIf(schedule.message().isPresent(), "next", "The message was already sent. Pass its id to cancel.");
     }
 
-    private SendReceipt submit(ToolCall call) throws InterruptedException {
-        return call.await(client.sendAsync(admit(call)));
-    }
-
     /** Builds the message, and counts it towards the send limit. */
     private OutgoingMessage admit(ToolCall call) {
-        OutgoingMessage message =
-                OutgoingMessage.text(call.text("to"), call.text("text")).withoutReceipts();
+        OutgoingMessage message = OutgoingMessage.text(call.text("to"), call.text("text"))
+                .withoutReceipts()
+                .withMentions(call.texts("mentions"));
+        if (call.has("thread")) {
+            message = message.inThread(call.number("thread", 0));
+        }
         if (call.has("in_reply_to")) {
             message = message.inReplyTo(call.id("in_reply_to"));
         }
@@ -117,7 +126,8 @@ record SendTools(PeerLinkClient client, Mailbox mailbox, MessageLookup lookup, M
     }
 
     private Fields request(ToolCall call) throws InterruptedException {
-        MessageId id = submit(call).id();
+        MessageId id =
+                call.await(client.sendAsync(admit(call).requiringRecipients())).id();
         IncomingMessage reply = new ReplyWait(client, mailbox, call, id).await();
         return MessageViews.untrustedResult()
                 .put("request_id", id)

@@ -13,13 +13,19 @@ public final class ApplicationTables {
     private ApplicationTables() {}
 
     public static Table groups(List<GroupInfo> groups, OutputFormat format) {
-        return settings(groups).withLabel("title", groups, GroupInfo::title, format);
+        return withKind(settings(groups), groups, format).withLabel("title", groups, GroupInfo::title, format);
     }
 
     public static Table managedGroups(List<GroupInfo> groups, OutputFormat format) {
-        return settings(groups)
-                .with("managed_by", groups, group -> Table.orNotKnown(group.managedBy()))
-                .withLabel("title", groups, GroupInfo::title, format);
+        Table table = settings(groups).with("managed_by", groups, group -> Table.orNotKnown(group.managedBy()));
+        return withKind(table, groups, format).withLabel("title", groups, GroupInfo::title, format);
+    }
+
+    /** Adds the columns under the rules of {@link Table#withLabel}. */
+    private static Table withKind(Table table, List<GroupInfo> groups, OutputFormat format) {
+        boolean shown = format == OutputFormat.JSON
+                || (format == OutputFormat.TABLE && groups.stream().anyMatch(group -> group.channel() || group.pair()));
+        return shown ? table.with("channel", groups, GroupInfo::channel).with("pair", groups, GroupInfo::pair) : table;
     }
 
     public static Table putGroup(PutGroupResult result, OutputFormat format) {
@@ -55,6 +61,8 @@ public final class ApplicationTables {
                 .with("title", List.of(group), GroupInfo::title)
                 .withRetention(retention)
                 .with("managed_by", List.of(group), info -> Table.orNotKnown(info.managedBy()))
+                .with("channel", List.of(group), GroupInfo::channel)
+                .with("pair", List.of(group), GroupInfo::pair)
                 .asProperties(format);
     }
 

@@ -30,19 +30,11 @@ public record Body(
         Optional<MessageId> inReplyTo,
         boolean retracted,
         boolean withheld,
-        Optional<Instant> editedAt) {
-    private static final Body RETRACTED = new Body(
-            OutgoingMessage.TEXT,
-            "[retracted]",
-            Optional.empty(),
-            Map.of(),
-            Optional.empty(),
-            true,
-            false,
-            Optional.empty());
+        Optional<Instant> editedAt,
+        MessageLabels labels) {
 
     Body(String contentType, String text, Optional<String> base64) {
-        this(contentType, text, base64, Map.of(), Optional.empty(), false, false, Optional.empty());
+        this(contentType, text, base64, Map.of(), Optional.empty(), false, false, Optional.empty(), MessageLabels.NONE);
     }
 
     /** The text, unless it only describes binary data. */
@@ -62,18 +54,31 @@ public record Body(
         return headers.isEmpty() ? Optional.empty() : Optional.of(object);
     }
 
-    private Body with(Map<String, String> messageHeaders, Optional<MessageId> original, Optional<Instant> edited) {
-        return new Body(contentType, text, base64, messageHeaders, original, false, false, edited);
+    private Body with(
+            Map<String, String> messageHeaders,
+            Optional<MessageId> original,
+            Optional<Instant> edited,
+            MessageLabels messageLabels) {
+        return new Body(contentType, text, base64, messageHeaders, original, false, false, edited, messageLabels);
     }
 
     static Body of(IncomingMessage message) {
         return of(message.contentType(), message.encryption(), message.body(), message.text())
-                .with(message.headers(), message.inReplyTo(), message.editedAt());
+                .with(message.headers(), message.inReplyTo(), message.editedAt(), MessageLabels.of(message));
     }
 
     static Body of(HistoryMessage message) {
         if (message.isRetracted()) {
-            return RETRACTED;
+            return new Body(
+                    OutgoingMessage.TEXT,
+                    "[retracted]",
+                    Optional.empty(),
+                    Map.of(),
+                    Optional.empty(),
+                    true,
+                    false,
+                    Optional.empty(),
+                    MessageLabels.of(message));
         }
         if (message.isWithheld()) {
             return new Body(
@@ -84,10 +89,11 @@ public record Body(
                     message.inReplyTo(),
                     false,
                     true,
-                    message.editedAt());
+                    message.editedAt(),
+                    MessageLabels.of(message));
         }
         return of(message.contentType(), message.encryption(), message.body(), message.text())
-                .with(message.headers(), message.inReplyTo(), message.editedAt());
+                .with(message.headers(), message.inReplyTo(), message.editedAt(), MessageLabels.of(message));
     }
 
     static Body of(String contentType, Encryption encryption, byte[] bytes, String text) {

@@ -25,12 +25,16 @@ public final class ChatEvents {
                 EventType.UNREACTED, "Removed " + key + " from " + id, List.of("id", id.toString(), "key", key));
     }
 
-    public static OutputEvent muted(String conversation, Optional<Instant> until) {
+    public static OutputEvent muted(String conversation, Optional<Instant> until, boolean exceptMentions) {
         List<Object> fields = new ArrayList<>(List.of("conversation", conversation));
         until.ifPresent(end -> fields.addAll(List.of("until", end.toString())));
+        if (exceptMentions) {
+            fields.addAll(List.of("except", "mentions"));
+        }
         return new OutputEvent.Described(
                 EventType.MUTED,
-                "Muted " + conversation + until.map(end -> " until " + end).orElse(""),
+                "Muted " + conversation + until.map(end -> " until " + end).orElse("")
+                        + (exceptMentions ? ", except mentions" : ""),
                 fields);
     }
 

@@ -33,7 +33,11 @@ public final class ChatTables {
                             "display_name",
                             "revision",
                             "muted",
-                            "muted_until"),
+                            "muted_until",
+                            "muted_except",
+                            "unread_mentions",
+                            "channel",
+                            "paired_with"),
                     conversations.stream()
                             .map(chat -> List.<Object>of(
                                     chat.id(),
@@ -47,7 +51,11 @@ public final class ChatTables {
                                     chat.displayName(),
                                     chat.revision().isEmpty() ? Table.NOT_KNOWN : chat.revision(),
                                     chat.muted(),
-                                    Table.orNotKnown(chat.mutedUntil())))
+                                    Table.orNotKnown(chat.mutedUntil()),
+                                    chat.mutedExceptMentions() ? "mentions" : Table.NOT_KNOWN,
+                                    chat.unreadMentions(),
+                                    chat.channel(),
+                                    Table.orNotKnown(chat.pairedWith())))
                             .toList());
         }
         return new Table(
@@ -60,14 +68,23 @@ public final class ChatTables {
                                 .toList())
                 .withLabel("display_name", conversations, Conversation::displayName, format)
                 .withLabel(
-                        "muted",
+                        "unread_mentions",
                         conversations,
-                        chat -> chat.mutedUntil().map(end -> "until " + end).orElse(chat.muted() ? "yes" : ""),
+                        chat -> chat.unreadMentions() == 0 ? "" : Long.toString(chat.unreadMentions()),
                         format)
+                .withLabel("channel", conversations, chat -> chat.channel() ? "yes" : "", format)
+                .withLabel(
+                        "paired_with", conversations, chat -> chat.pairedWith().orElse(""), format)
+                .withLabel("muted", conversations, ChatTables::mute, format)
                 .with(
                         "last_message",
                         conversations,
                         chat -> Table.orNotKnown(chat.lastMessage().map(ChatTables::message)));
+    }
+
+    private static String mute(Conversation chat) {
+        String length = chat.mutedUntil().map(end -> "until " + end).orElse(chat.muted() ? "yes" : "");
+        return chat.mutedExceptMentions() ? length + ", except mentions" : length;
     }
 
     private static Table.Cell message(HistoryMessage message) {

@@ -52,6 +52,7 @@ public final class ExportLines {
         send.headers().forEach(headers::addProperty);
         fields.add("headers", headers);
         send.inReplyTo().ifPresent(id -> fields.addProperty("in_reply_to", id.toString()));
+        new MessageLabels(send.thread().orElse(0), send.mentions(), 0, 0).addTo(fields);
         send.orderKey().ifPresent(key -> fields.addProperty("order_key", key));
         send.schedule().content().ifPresent(content -> {
             fields.addProperty("content_type", content.contentType());
@@ -104,7 +105,10 @@ public final class ExportLines {
     }
 
     public void mute(Conversation conversation) {
-        write(EventType.MUTED, Printer.json(ChatEvents.muted(conversation.id(), conversation.mutedUntil())));
+        write(
+                EventType.MUTED,
+                Printer.json(ChatEvents.muted(
+                        conversation.id(), conversation.mutedUntil(), conversation.mutedExceptMentions())));
     }
 
     public void message(HistoryMessage message) {

@@ -59,8 +59,20 @@ public final class HistoryTables {
                 "reactions",
                 messages.stream().map(HistoryTables::reactions).toList(),
                 format);
-        return withDetail(
+        Table counted = withDetail(
                 reacted, "states", messages.stream().map(HistoryTables::states).toList(), format);
+        // Scripts split plain lines by position, so those get no further column.
+        return format == OutputFormat.PLAIN ? counted : withLabels(counted, messages, format);
+    }
+
+    private static Table withLabels(Table table, List<HistoryMessage> messages, OutputFormat format) {
+        List<MessageLabels> labels = messages.stream().map(MessageLabels::of).toList();
+        Table labelled = table;
+        for (String name : MessageLabels.NAMES) {
+            labelled = withDetail(
+                    labelled, name, labels.stream().map(each -> each.cell(name)).toList(), format);
+        }
+        return labelled;
     }
 
     private static <T> Table withDetail(Table table, String column, List<Optional<T>> values, OutputFormat format) {

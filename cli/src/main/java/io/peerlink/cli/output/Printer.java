@@ -2,6 +2,7 @@ package io.peerlink.cli.output;
 
 import com.google.gson.Gson;
 import com.google.gson.GsonBuilder;
+import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import io.peerlink.cli.error.Failure;
 import io.peerlink.cli.output.OutputEvent.Changed;
@@ -92,6 +93,10 @@ public final class Printer {
         if (format != OutputFormat.JSON) {
             lines.accept(text);
         }
+    }
+
+    static JsonElement tree(Object value) {
+        return GSON.toJsonTree(value);
     }
 
     public static String line(JsonObject object) {
@@ -209,6 +214,7 @@ public final class Printer {
             received.body().editedAt().ifPresent(at -> object.addProperty("edited_at", at.toString()));
             received.body().headersAsJson().ifPresent(headers -> object.add("headers", headers));
             received.body().inReplyTo().ifPresent(id -> object.addProperty("in_reply_to", id.toString()));
+            received.body().labels().addTo(object);
             object.addProperty("content_type", received.body().contentType());
             received.body().exactText().ifPresent(text -> object.addProperty("text", text));
             received.body().base64().ifPresent(bytes -> object.addProperty("body_base64", bytes));

@@ -41,6 +41,11 @@ final class LiveActivity implements ChatListener {
         showAfterPause("A message changed; see HISTORY " + name(conversation));
     }
 
+    @Override
+    public void onNewMessages(String channel, long lastSequence) {
+        showAfterPause("New messages; see HISTORY " + channel);
+    }
+
     private void showAfterPause(String line) {
         Long previous = lastSignalNanos.remove(line);
         long now = System.nanoTime();

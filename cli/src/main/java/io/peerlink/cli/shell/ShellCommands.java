@@ -12,16 +12,24 @@ import io.peerlink.cli.output.OutputEvent;
 import io.peerlink.cli.output.Printer;
 import io.peerlink.cli.output.QueueTables;
 import io.peerlink.cli.output.ResultTables;
+import io.peerlink.cli.output.TerminalText;
+import io.peerlink.client.ChannelWatch;
 import io.peerlink.client.Conversation;
 import io.peerlink.client.DeadLetter;
+import io.peerlink.client.ErrorCode;
 import io.peerlink.client.GroupRole;
+import io.peerlink.client.GroupSettings;
+import io.peerlink.client.HistoryPage;
 import io.peerlink.client.MessageId;
 import io.peerlink.client.Page;
+import io.peerlink.client.PeerLinkException;
 import io.peerlink.client.PendingMessages;
 import io.peerlink.client.Profile;
 import io.peerlink.client.QueueOptions;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
@@ -38,6 +46,7 @@ final class ShellCommands {
     private final ShellSession session;
     private final Printer printer;
     private final String ownName;
+    private final Map<String, ChannelWatch> watches = new HashMap<>();
     private boolean quit;
 
     enum OnOff {
@@ -150,7 +159,7 @@ final class ShellCommands {
     void mute(@Parameters(paramLabel = "PEER|GROUP") String name) {
         String conversation = ConversationName.unresolved(name);
         session.query(client -> client.chat().mute(conversation));
-        printer.print(ChatEvents.muted(conversation, Optional.empty()));
+        printer.print(ChatEvents.muted(conversation, Optional.empty(), false));
     }
 
     @Command(name = "UNMUTE", header = "End a mute.")
@@ -233,6 +242,48 @@ final class ShellCommands {
     @Command(name = "CREATE_GROUP", header = "Create a group that anyone can join.")
     void createGroup(@Parameters(paramLabel = "GROUP") String group) {
         session.createGroup(group);
+    }
+
+    @Command(name = "CREATE_CHANNEL", header = "Create a channel that anyone can join.")
+    void createChannel(@Parameters(paramLabel = "CHANNEL") String channel) {
+        OutputEvent created = new OutputEvent.GroupCreated(lowerCase(channel));
+        printer.print(session.<OutputEvent>query(client -> client.groupSettings()
+                .create(channel, GroupSettings.none().asChannel())
+                .thenApply(done -> created)));
+        session.names().add(lowerCase(channel));
+    }
+
+    @Command(name = "WATCH", header = "Show a channel's new messages, or stop.")
+    void watch(
+            @Parameters(index = "0", paramLabel = "CHANNEL") String name,
+            @Parameters(index = "1", arity = "0..1", paramLabel = "on|off", defaultValue = "on") OnOff state) {
+        String channel = lowerCase(ConversationName.unresolved(name));
+        Optional.ofNullable(watches.remove(channel)).ifPresent(ChannelWatch::close);
+        if (state == OnOff.OFF) {
+            printer.note("Stopped watching " + channel);
+            return;
+        }
+        ChannelWatch watch = session.query(client -> History.lastSequence(
+                        client.chat().timeline(channel))
+                .thenApply(last -> client.chat()
+                        .watchChannel(channel, last, message -> printer.print(OutputEvent.Received.of(message)))));
+        watches.put(channel, watch);
+        printer.note("Watching " + channel);
+        var unused = watch.ended().whenComplete((done, failure) -> {
+            if (failure instanceof PeerLinkException error && error.code() != ErrorCode.CLIENT_CLOSED) {
+                printer.note(TerminalText.neutralise("Stopped watching " + channel + ": " + error.getMessage()));
+            }
+        });
+    }
+
+    @Command(name = "THREAD", header = "Show the latest replies to a message.")
+    void thread(
+            @Parameters(index = "0", paramLabel = "ID") String id,
+            @Parameters(index = "1", arity = "0..1", paramLabel = "N", defaultValue = HISTORY_LIMIT) int limit) {
+        MessageId root = ConversationName.exactMessage(id);
+        HistoryPage replies = session.query(client ->
+                History.latest(client.chat().timeline(root.conversation()).thread(root.sequence()), 0, limit));
+        printer.print(HistoryTables.messages(replies.messages(), printer.format(), false));
     }
 
     @Command(name = "JOIN_GROUP", header = "Join a group.")

@@ -30,6 +30,7 @@ final class ShellHelp {
                     "GROUPS",
                     "MEMBERS",
                     "INVITATIONS"),
+            new Subject("Channels and threads", "CREATE_CHANNEL", "WATCH", "THREAD"),
             new Subject("Group administration", "INVITE", "REMOVE", "BAN", "UNBAN", "ROLE", "TRANSFER", "DELETE_GROUP"),
             new Subject("Blocking", "BLOCK", "UNBLOCK", "BLOCKED"),
             new Subject("Encryption", "ENCRYPT", "KEYS", "ACCEPT_KEY"));

@@ -2,6 +2,7 @@ package io.peerlink.cli.mcp;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.peerlink.cli.output.MessageLabels;
 import io.peerlink.client.Encryption;
 import io.peerlink.client.MessageId;
 import io.peerlink.client.OutgoingMessage;
@@ -28,8 +29,17 @@ final class MessageViewsTest {
                 false,
                 false,
                 Optional.of(Instant.EPOCH),
-                List.of(new Reaction("+1", 2, true)));
+                List.of(new Reaction("+1", 2, true)),
+                new MessageLabels(7, List.of("bob"), 0, 0));
         return new MessageViews(100).view(message).toMap();
+    }
+
+    @Test
+    void showsOnlyTheLabelsThatApply() {
+        assertThat(view("text/plain"))
+                .containsEntry("thread", 7L)
+                .containsEntry("mentions", List.of("bob"))
+                .doesNotContainKeys("replies", "last_reply");
     }
 
     @Test

@@ -161,7 +161,8 @@ final class PrinterTest {
                 Optional.empty(),
                 false,
                 true,
-                Optional.empty());
+                Optional.empty(),
+                MessageLabels.NONE);
 
         assertThat(Printer.json(new OutputEvent.Received(
                                 new MessageId("team", 1),

@@ -183,8 +183,8 @@ final class PipedShellTest {
                         "error: USAGE unknown command sned; did you mean SEND? (line 1)",
                         "error: USAGE unknown command HISTROY; did you mean HISTORY? (line 2)",
                         "error: USAGE unknown command join-grop; did you mean JOIN_GROUP? (line 3)",
-                        "error: USAGE unknown command create; did you mean CREATE_GROUP or CREATE_PRIVATE_GROUP"
-                                + " or CREATE_QUEUE? (line 4)",
+                        "error: USAGE unknown command create; did you mean CREATE_CHANNEL or CREATE_GROUP"
+                                + " or CREATE_PRIVATE_GROUP or CREATE_QUEUE? (line 4)",
                         "error: USAGE unknown command BAM; did you mean BAN? (line 5)",
                         "error: USAGE unknown command x (line 6)",
                         "error: USAGE unknown command " + "y".repeat(10_000) + " (line 7)");

@@ -365,6 +365,9 @@ final class GovernanceIT {
         assertThat(cli(0, api, "history case-1")).contains("case-1/1");
         cli(0, api, "group delete case-1 --history");
         assertThat(cli(0, api, "history case-1")).doesNotContain("case-1/1");
+
+        cli(0, admin, "group create deal-1 --issuer club --pair --member 8");
+        assertThat(cli(0, user, "group info deal-1")).contains("channel false", "pair true");
     }
 
     /** Returns the output and the errors of a command that must exit with the status. */

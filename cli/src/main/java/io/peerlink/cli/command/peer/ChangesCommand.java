@@ -17,7 +17,7 @@ import picocli.CommandLine.Spec;
 /** {@code peerlink changes}. */
 @Command(
         name = "changes",
-        header = "Show the messages that were edited, retracted or reacted to.",
+        header = "Show the messages that were edited, retracted, reacted to or replied to.",
         description = {"The last line has the revision for the next call. Without --since, only that line is printed."})
 public final class ChangesCommand implements Callable<Integer> {
     @Spec

@@ -61,9 +61,14 @@ public final class GroupCommand implements Runnable {
             @Option(
                             names = "--history",
                             paramLabel = "joined|shared",
-                            defaultValue = "joined",
                             description = "shared lets members read messages from before they joined")
-                    History history,
+                    @Nullable History history,
+            @Option(
+                            names = "--channel",
+                            description = "create a channel: no receipts, a shared history, and many members")
+                    boolean channel,
+            @Option(names = "--pair", description = "with --issuer: create a room for two, in which blocks apply")
+                    boolean pair,
             @Option(names = "--announcements", description = "peers join as readers, and only admins see the members")
                     boolean announcements,
             @Option(names = "--title", paramLabel = "TEXT", defaultValue = "", description = "up to 100 characters")
@@ -77,11 +82,18 @@ public final class GroupCommand implements Runnable {
                             description = "with --issuer: a subject or a peer name; repeatable")
                     @Nullable List<String> members)
             throws Exception {
+        if (pair && (issuer == null || channel)) {
+            throw new ParameterException(spec().commandLine(), "--pair needs --issuer, and excludes --channel");
+        }
+        if (channel && history == History.JOINED) {
+            throw new ParameterException(spec().commandLine(), "a channel always shares its history; omit --history");
+        }
+        GroupSettings kind = channel ? GroupSettings.none().asChannel() : GroupSettings.none();
         GroupSettings settings = retention
-                .applyTo(GroupSettings.none())
+                .applyTo(pair ? kind.asPair() : kind)
                 .withTitle(title)
                 .withPrivate(closed || issuer != null)
-                .withSharedHistory(history == History.SHARED)
+                .withSharedHistory(channel || history == History.SHARED)
                 .withAnnouncements(announcements);
         if (issuer != null) {
             return ManagedGroups.put(spec(), issuer, group, members == null ? List.of() : members, settings);

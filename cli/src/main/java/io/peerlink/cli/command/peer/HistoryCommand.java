@@ -34,6 +34,15 @@ public final class HistoryCommand implements Callable<Integer> {
     private @Nullable Long after;
 
     @Option(
+            names = "--thread",
+            paramLabel = "SEQUENCE|none",
+            description = "only the replies to this message, or only the messages that are not replies")
+    private @Nullable String thread;
+
+    @Option(names = "--mentions", description = "only the messages that mention you or reply to your messages")
+    private boolean mentions;
+
+    @Option(
             names = "--details",
             description =
                     "count the recipients of your messages by state; plain lines also get edit times and reactions")
@@ -50,6 +59,15 @@ public final class HistoryCommand implements Callable<Integer> {
     public Integer call() throws Exception {
         if (name.contains("/") && (after != null || before != 0)) {
             throw new IllegalArgumentException("a message id takes neither --after nor --before");
+        }
+        if (thread != null && !thread.matches("none|[1-9][0-9]{0,17}")) {
+            throw new IllegalArgumentException("--thread takes the sequence of a message, or none: " + thread);
+        }
+        if (thread != null && mentions) {
+            throw new IllegalArgumentException("give either --thread or --mentions, not both");
+        }
+        if (name.contains("/") && isFiltered()) {
+            throw new IllegalArgumentException("a message id takes neither --thread nor --mentions");
         }
         if (before < 0) {
             throw new IllegalArgumentException("--before must not be negative: " + before);
@@ -74,14 +92,25 @@ public final class HistoryCommand implements Callable<Integer> {
         }
         // Older routers serve no timeline.
         return task.await(
-                        details
+                        details || isFiltered()
                                 ? History.latest(timeline(task, conversation), before, limit)
                                 : History.latest(task.client(), conversation, before, limit))
                 .messages();
     }
 
     private Timeline timeline(PeerTask task, String conversation) {
-        Timeline timeline = task.client().chat().timeline(conversation);
+        Timeline timeline = filtered(task.client().chat().timeline(conversation));
         return details ? timeline.withStates() : timeline;
+    }
+
+    private boolean isFiltered() {
+        return thread != null || mentions;
+    }
+
+    private Timeline filtered(Timeline timeline) {
+        if (thread == null) {
+            return mentions ? timeline.mentioningMe() : timeline;
+        }
+        return thread.equals("none") ? timeline.withoutReplies() : timeline.thread(Long.parseLong(thread));
     }
 }

@@ -1,5 +1,6 @@
 package io.peerlink.cli.command.peer;
 
+import io.peerlink.cli.connect.ConversationName;
 import io.peerlink.cli.error.CliException;
 import io.peerlink.cli.error.ExitCode;
 import io.peerlink.cli.exec.ExecOptions;
@@ -51,6 +52,7 @@ import picocli.CommandLine.Spec;
             "  peerlink --id bob listen --max-attempts 3 --exec ./handle.sh -- ARG",
             "  peerlink --id bob listen --count 1",
             "  peerlink --id bob listen --waiting",
+            "  peerlink --id bob listen --channel lobby",
             "  peerlink --id bob --output json listen | jq -r .text"
         })
 public final class ListenCommand implements Callable<Integer> {
@@ -76,6 +78,18 @@ public final class ListenCommand implements Callable<Integer> {
 
     @Option(names = "--notices", description = "also print retractions and the results of schedules")
     private boolean notices;
+
+    @Option(
+            names = "--channel",
+            paramLabel = "NAME",
+            description = "print the new messages of this channel instead of the inbox")
+    private @Nullable String channel;
+
+    @Option(
+            names = "--after",
+            paramLabel = "SEQUENCE",
+            description = "with --channel: start after this message; 0 starts with the oldest")
+    private @Nullable Long after;
 
     @Mixin
     private final ExecOptions exec = new ExecOptions();
@@ -104,6 +118,20 @@ public final class ListenCommand implements Callable<Integer> {
         CommandSpec command = Objects.requireNonNull(spec);
         CommonOptions common = CommonOptions.of(command);
         Optional<Program> program = exec.program(arguments, common.format());
+        if (channel != null) {
+            if (program.isPresent() || waiting || peek || notices || maxAttempts != null || backoff != null) {
+                throw new IllegalArgumentException(
+                        "--channel takes only --after and --count; the other options concern the inbox");
+            }
+            String name = ConversationName.unresolved(channel);
+            return run(
+                    UnaryOperator.identity(),
+                    new CompletableFuture<>(),
+                    task -> ChannelListening.run(task, name, after, count));
+        }
+        if (after != null) {
+            throw new IllegalArgumentException("--after needs --channel NAME");
+        }
         if (program.isEmpty()) {
             if (maxAttempts != null || backoff != null) {
                 throw new IllegalArgumentException("--max-attempts and --backoff need --exec PROGRAM");

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -52,6 +53,12 @@ final class MessageOptions {
             description = "for a job: start it after the earlier jobs with this key have ended")
     private @Nullable String orderKey;
 
+    @Option(names = "--thread", paramLabel = "SEQUENCE", description = "reply in the thread of this message")
+    private @Nullable Long thread;
+
+    @Option(names = "--mention", paramLabel = "NAME", split = ",", description = "mention a member; may be repeated")
+    private List<String> mentions = new ArrayList<>();
+
     String to() {
         return to;
     }
@@ -74,7 +81,7 @@ final class MessageOptions {
     }
 
     private OutgoingMessage withOptions(OutgoingMessage bare) {
-        OutgoingMessage message = bare;
+        OutgoingMessage message = (thread == null ? bare : bare.inThread(thread)).withMentions(mentions);
         for (Map.Entry<String, String> header : headers.entrySet()) {
             message = message.withHeader(header.getKey(), header.getValue());
         }

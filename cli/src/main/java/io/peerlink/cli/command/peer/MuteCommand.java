@@ -34,6 +34,17 @@ public final class MuteCommand implements Callable<Integer> {
     @Option(names = "--until", paramLabel = "TIME", description = "end the mute at this time, as YYYY-MM-DDThh:mm")
     private @Nullable Instant until;
 
+    @Option(
+            names = "--except",
+            paramLabel = "mentions",
+            description = "still notify of mentions, and of replies in the threads of your messages")
+    private @Nullable Exemption except;
+
+    /** The values of {@code --except}. */
+    enum Exemption {
+        MENTIONS
+    }
+
     @Override
     public Integer call() throws Exception {
         if (length != null && until != null) {
@@ -47,8 +58,15 @@ public final class MuteCommand implements Callable<Integer> {
         return PeerTask.run(Objects.requireNonNull(spec), task -> {
             String conversation = ConversationName.unresolved(name);
             Chat chat = task.client().chat();
-            task.await(end.isPresent() ? chat.mute(conversation, end.get()) : chat.mute(conversation));
-            task.printer().print(ChatEvents.muted(conversation, end));
+            if (except == null) {
+                task.await(end.isPresent() ? chat.mute(conversation, end.get()) : chat.mute(conversation));
+            } else {
+                task.await(
+                        end.isPresent()
+                                ? chat.muteExceptMentions(conversation, end.get())
+                                : chat.muteExceptMentions(conversation));
+            }
+            task.printer().print(ChatEvents.muted(conversation, end, except != null));
         });
     }
 }

@@ -39,10 +39,12 @@ import picocli.CommandLine.Spec;
         description = {
             "Prints Sent once the message is on the disks of a majority of routers. With --wait, the command also",
             "waits until every recipient has received (or read) the message. It fails if the message expires or is",
-            "rejected, or if a recipient leaves the group first. For a job, it waits for a worker's confirmation.%n",
+            "rejected, or if a recipient leaves the group first. For a job, it waits for a worker's confirmation.",
+            "A channel has no recipients, so it refuses a message with --wait delivered or read.%n",
             "  peerlink --id alice send bob hello there",
             "  peerlink --id alice send team -f report.txt --ttl 1h --wait delivered",
             "  peerlink --id alice send bob --delay 10m stand-up starts now",
+            "  peerlink --id alice send lobby --thread 17 --mention bob I agree",
             "  date | peerlink --id alice send bob -",
             "  ./answer.sh | peerlink --id bot send bob --stream",
             "  peerlink --id alice send bob --encrypt for your eyes only"
@@ -147,7 +149,8 @@ public final class SendCommand implements Callable<Integer> {
 
     private OutgoingMessage withOptions(OutgoingMessage message) {
         OutgoingMessage bare = noReceipts ? message.withoutReceipts() : message;
-        return ttl == null ? bare : bare.withTtl(ttl);
+        OutgoingMessage awaited = waitFor == WaitFor.SENT ? bare : bare.requiringRecipients();
+        return ttl == null ? awaited : awaited.withTtl(ttl);
     }
 
     private void report(PeerTask task, SendReceipt receipt) throws InterruptedException {
