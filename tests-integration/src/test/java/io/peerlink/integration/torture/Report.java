@@ -25,6 +25,7 @@ final class Report {
         out.println(trial.verdict().jobs());
         out.println(trial.verdict().outbox());
         out.println(trial.verdict().governing());
+        out.println(trial.verdict().channel());
         out.println(trial.verdict().line());
     }
 
@@ -34,6 +35,7 @@ final class Report {
         out.println(verdict.jobs());
         out.println(verdict.outbox());
         out.println(verdict.governing());
+        out.println(verdict.channel());
         out.println(verdict.line());
     }
 

@@ -17,6 +17,7 @@ import io.peerlink.integration.torture.client.JobProducer;
 import io.peerlink.integration.torture.client.OutboxWorkload;
 import io.peerlink.integration.torture.client.ReadProbe;
 import io.peerlink.integration.torture.client.ReadinessProbe;
+import io.peerlink.integration.torture.client.WatchedChannel;
 import io.peerlink.integration.torture.environment.Environment;
 import io.peerlink.integration.torture.environment.Machine;
 import io.peerlink.integration.torture.history.Event;
@@ -163,6 +164,7 @@ final class Run implements AutoCloseable {
                         plan.governsUsers() ? new GovernedUsers(settings, history, operatorToken()) : null;
                 FollowedRooms rooms =
                         plan.followsRooms() ? new FollowedRooms(settings, history, operatorToken()) : null;
+                WatchedChannel channel = plan.watchesChannel() ? new WatchedChannel(settings, history) : null;
                 ReadProbe probe = plan.probesReads() ? new ReadProbe(settings, history) : null;
                 ReadinessProbe readiness = plan.probesReadiness()
                         ? new ReadinessProbe(settings, history, cluster.routers(), proxies::disturbsClients)
@@ -172,6 +174,7 @@ final class Run implements AutoCloseable {
                     Optional.ofNullable(outbox),
                     Optional.ofNullable(users),
                     Optional.ofNullable(rooms),
+                    Optional.ofNullable(channel),
                     Optional.ofNullable(probe),
                     () -> readiness != null && readiness.hasSuspect());
         } finally {
@@ -184,6 +187,7 @@ final class Run implements AutoCloseable {
             Optional<OutboxWorkload> outbox,
             Optional<GovernedUsers> users,
             Optional<FollowedRooms> rooms,
+            Optional<WatchedChannel> channel,
             Optional<ReadProbe> probe,
             BooleanSupplier hasSuspect) {
         clients.start();
@@ -192,6 +196,7 @@ final class Run implements AutoCloseable {
         outbox.ifPresent(OutboxWorkload::start);
         users.ifPresent(GovernedUsers::start);
         rooms.ifPresent(workload -> workload.start(plan.plant().isPresent() ? Duration.ZERO : ROOM_PACE));
+        channel.ifPresent(WatchedChannel::start);
         probe.ifPresent(ReadProbe::start);
         Optional<LoadCheck> load = plan.rate() > 0 ? Optional.of(new LoadCheck(stage, plan.rate())) : Optional.empty();
         load.ifPresent(LoadCheck::warmUp);
@@ -206,6 +211,7 @@ final class Run implements AutoCloseable {
         outbox.ifPresent(OutboxWorkload::stop);
         users.ifPresent(GovernedUsers::stop);
         rooms.ifPresent(FollowedRooms::stop);
+        channel.ifPresent(WatchedChannel::stop);
         probe.ifPresent(ReadProbe::finish);
         clients.send("stop");
         checkSoFar();
@@ -214,6 +220,7 @@ final class Run implements AutoCloseable {
         outbox.ifPresent(workload -> workload.finish(operatorToken()));
         users.ifPresent(GovernedUsers::finish);
         rooms.ifPresent(FollowedRooms::finish);
+        channel.ifPresent(WatchedChannel::finish);
         clients.send("quiet");
         clients.send("stored");
         noteDigests();

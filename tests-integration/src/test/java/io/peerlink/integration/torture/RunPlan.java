@@ -121,6 +121,11 @@ record RunPlan(
         return plant.map(bug -> bug.invariant().equals("I40")).orElse(true);
     }
 
+    /** Returns whether the run has a channel with watchers. */
+    boolean watchesChannel() {
+        return plant.isEmpty();
+    }
+
     /** Returns whether the run checks that reads are linearizable. The probe's messages would absorb hits of a planted bug. */
     boolean probesReads() {
         return plant.isEmpty();

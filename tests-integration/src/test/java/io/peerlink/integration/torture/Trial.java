@@ -50,6 +50,9 @@ record Trial(RunPlan plan, Verdict verdict, Optional<String> failure) {
         if (plan.governsUsers()) {
             missing.addAll(verdict.governing().missingAtEnd(plan.routers()));
         }
+        if (plan.watchesChannel()) {
+            missing.addAll(verdict.channel().missing());
+        }
         if (verdict.faults() == 0 && !plan.faults().isEmpty()) {
             missing.add("0 faults");
         }

@@ -25,6 +25,7 @@ public final class Checker {
     private final JobCounts jobs = new JobCounts();
     private final OutboxCounts outbox = new OutboxCounts();
     private final GoverningCounts governing = new GoverningCounts();
+    private final ChannelCounts channel = new ChannelCounts();
     private final List<Invariant> invariants = List.of(
             new NoAckedLoss(),
             new NoPhantom(),
@@ -59,7 +60,8 @@ public final class Checker {
             new ExactSuspensions(),
             new ManagedDeliveries(),
             new InvisibleBackEnd(),
-            new FaithfulCopies());
+            new FaithfulCopies(),
+            new CompleteWatches());
 
     private Checker() {}
 
@@ -150,6 +152,7 @@ public final class Checker {
         jobs.on(event);
         outbox.on(event);
         governing.on(event, ledger);
+        channel.on(event);
         ledger.on(event);
     }
 
@@ -196,6 +199,7 @@ public final class Checker {
                 jobs,
                 outbox,
                 governing,
+                channel,
                 violations,
                 unchecked,
                 ledger.isUnfinished() ? "aborted; until then: " + line : line);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.peerlink.client.ErrorCode;
 import io.peerlink.client.Receipt;
+import io.peerlink.integration.torture.history.ChannelEvents;
 import io.peerlink.integration.torture.history.Codes;
 import io.peerlink.integration.torture.history.Event;
 import io.peerlink.integration.torture.history.HistoryWriter;
@@ -129,6 +130,38 @@ final class CheckerTest {
     void messageTrimmedWithinTheRetentionIsLost() {
         firstMessageTrimmed(1_000_000);
         assertViolated("I1");
+    }
+
+    /** Checks one watcher of a channel whose first message was trimmed, and which stores "b" and "c". */
+    private static boolean violatesWatches(Event... watcher) {
+        List<Event> trace = new ArrayList<>(List.of(ChannelEvents.watched(0)));
+        trace.addAll(List.of(watcher));
+        trace.addAll(List.of(ChannelEvents.trimmed(1), ChannelEvents.stored(2, "b"), ChannelEvents.stored(3, "c")));
+        return Checker.check(trace).violates("I41");
+    }
+
+    @Test
+    void aWatcherMustEndWithTheChannelsHistoryInOrder() {
+        Event a = ChannelEvents.seen(0, 1, "a");
+        Event b = ChannelEvents.seen(0, 2, "b");
+        Event c = ChannelEvents.seen(0, 3, "c");
+        assertThat(violatesWatches(a, b, c)).isFalse();
+        assertThat(violatesWatches(ChannelEvents.missed(0, 1, 1), b, c)).isFalse();
+
+        assertThat(violatesWatches()).as("nothing seen").isTrue();
+        assertThat(violatesWatches(a, b)).as("ends early").isTrue();
+        assertThat(violatesWatches(a, c)).as("a gap").isTrue();
+        assertThat(violatesWatches(a, b, b, c)).as("a repeat").isTrue();
+        assertThat(violatesWatches(b, a, c)).as("out of order").isTrue();
+        assertThat(violatesWatches(a, ChannelEvents.seen(0, 2, "x"), c))
+                .as("other content")
+                .isTrue();
+        assertThat(violatesWatches(ChannelEvents.missed(0, 1, 2), c))
+                .as("skips a stored message")
+                .isTrue();
+        assertThat(violatesWatches(a, b, c, ChannelEvents.sent(4, "d")))
+                .as("an acknowledged message is lost")
+                .isTrue();
     }
 
     @Test

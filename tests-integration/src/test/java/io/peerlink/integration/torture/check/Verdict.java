@@ -13,6 +13,7 @@ import java.util.List;
  * @param jobs the queue's counts
  * @param outbox the counts of schedules, cancellations and erasures
  * @param governing the counts of suspensions and of the managed group
+ * @param channel the counts of the watched channel
  * @param violations one for each invariant that does not hold
  * @param unchecked the invariants that an aborted run can neither confirm nor refute
  * @param line the summary that the run prints last
@@ -26,6 +27,7 @@ public record Verdict(
         JobCounts jobs,
         OutboxCounts outbox,
         GoverningCounts governing,
+        ChannelCounts channel,
         List<Violation> violations,
         List<String> unchecked,
         String line) {

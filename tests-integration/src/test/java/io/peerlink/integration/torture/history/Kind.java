@@ -139,7 +139,19 @@ public enum Kind {
     /** After the run, the followed room {@code other} has the content {@code hash} at sequence {@code place}. Its settings are at 0. */
     ROOM_STORED,
     /** The follower's copy of that room has that content. */
-    ROOM_COPIED;
+    ROOM_COPIED,
+    /** Watcher {@code other} is about to watch the channel from its start. {@link ChannelEvents} encodes this kind and the next five. */
+    CHANNEL_WATCHED,
+    /** The routers acknowledged a message to the channel with the content {@code hash} as sequence {@code place}. */
+    CHANNEL_SENT,
+    /** Watcher {@code other} got that message. */
+    CHANNEL_SEEN,
+    /** The watcher was told that the messages {@code place..number} are no longer stored. */
+    CHANNEL_MISSED,
+    /** The channel's history had that message after the run. */
+    CHANNEL_STORED,
+    /** After the run, the channel was trimmed up to {@code place}. */
+    CHANNEL_TRIMMED;
 
     @SuppressWarnings("EnumOrdinal") // the constants are append only
     int number() {
