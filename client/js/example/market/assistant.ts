@@ -1,4 +1,4 @@
-// An assistant that follows the orders' rooms, and streams its answers. Its "model" is a plain local function, so no text leaves this machine.
+// An assistant that follows the rooms, and streams its answers. Its "model" is a plain local function, so no text leaves this machine.
 import { setTimeout as sleep } from "node:timers/promises";
 import type { FollowEvent, Job, PeerLinkClient } from "peerlink";
 
@@ -36,11 +36,12 @@ export async function startAssistant(market: PeerLinkClient): Promise<void> {
   }
 
   async function answer(job: Job) {
-    const { id, group, text } = await market.http.message(job.text);
+    const { id, group, text, thread } = await market.http.message(job.text);
     if (!group || !text) return;
     await market.stream(group, answerTo(text), {
       headers: { kind: "assistant" },
       inReplyTo: id,
+      thread,
       idempotencyKey: id,
       receipts: false,
       signal: job.signal,

@@ -1,37 +1,45 @@
-// The back end. It logs users in, makes a chat for each order, checks each text, and receives the requests for pushes.
+// The back end. It logs users in, makes a chat for each order, checks each text, serves photos, and receives the requests for pushes.
 import { createHash } from "node:crypto";
 import { once } from "node:events";
 import { fileURLToPath } from "node:url";
 import express, { type ErrorRequestHandler, type Request } from "express";
 import { SignJWT } from "jose";
-import { connect, HttpApi, PeerLinkError, type WebhookPayload } from "peerlink";
+import { connect, HttpApi, PeerLinkError } from "peerlink";
+import type { SendOptions, WebhookPayload } from "peerlink";
 import { Webhook } from "standardwebhooks";
 import { startAssistant } from "./assistant.js";
+import { attachmentsOf } from "./attachments.js";
+import { Photos } from "./photos.js";
+import { Refusal } from "./refusal.js";
+import { search } from "./search.js";
 
 const [BUYER, SELLER] = ["alice", "bob"];
 const GOODS = ["Blue bicycle", "Oak desk", "Film camera"];
 const PHONE_NUMBER = /(\d[ ()-]*){7}/;
 const SUSPENSION_MS = 60_000;
-
-/** An error whose message the browser shows. */
-class Refusal extends Error {}
+const CHANNEL = "town-square";
+const SWEEP_MS = 600_000;
 
 export async function startBackEnd({
   urls,
   token,
   secret,
   port,
+  photoFolder,
 }: {
   urls: string[];
   token: string;
   secret: string;
   port: number;
+  photoFolder: string;
 }) {
   const market = await connect({ url: urls, token, exactStates: true });
   const issuer = market.http.backEnd("market");
   const offences = new Map<string, number>();
 
   for (const user of [BUYER, SELLER]) await issuer.putUser(user);
+  await issuer.putGroup(CHANNEL, { channel: true, title: "Town square" });
+  await market.http.updateGroup(CHANNEL, { private: false });
   await market.queue("shipping").ensure({ private: true });
   await market.http.manage("shipping").invite("warehouse");
   await startAssistant(market);
@@ -39,6 +47,15 @@ export async function startBackEnd({
     until: "read",
     afterMs: 5_000,
   });
+
+  const photos = new Photos(photoFolder, {
+    message: (id) => market.http.message(id),
+    feed: (query) => issuer.feed(query),
+  });
+  void issuer.follow(new Map<string, string>(), (event) =>
+    photos.onEvent(event),
+  );
+  setInterval(() => void photos.sweep().catch(console.error), SWEEP_MS);
 
   /** A real back end checks its session cookie here. */
   function userOf(request: Request): string {
@@ -58,10 +75,13 @@ export async function startBackEnd({
       .sign(Buffer.from(secret));
   }
 
+  async function actAs(user: string, scope: string): Promise<HttpApi> {
+    return new HttpApi({ url: urls, token: await sign(user, scope) });
+  }
+
   /** Checks a text, and returns an API with which to send it as the user. The third offence suspends the user. */
   async function check(user: string, text: string): Promise<HttpApi> {
-    if (!PHONE_NUMBER.test(text))
-      return new HttpApi({ url: urls, token: await sign(user, "send") });
+    if (!PHONE_NUMBER.test(text)) return actAs(user, "send");
     const count = (offences.get(user) ?? 0) + 1;
     offences.set(user, count);
     if (count % 3 === 0) {
@@ -96,10 +116,46 @@ export async function startBackEnd({
 
   const app = express();
   app.use(express.static(fileURLToPath(new URL("web", import.meta.url))));
+
+  // This route precedes the JSON parser, because it streams its body to a file.
+  app.post("/api/photos", async (request, response) => {
+    const uploader = userOf(request);
+    const api = await actAs(uploader, "receive");
+    const { group: room, role } = await api.group(parameter(request, "room"));
+    if (!role || role === "reader") throw new Refusal("You cannot write here.");
+    const size = Number(request.get("Content-Length"));
+    const [width, height] = [
+      pixels(request, "width"),
+      pixels(request, "height"),
+    ];
+    response.json(
+      await photos.add({ uploader, room, size, width, height }, request),
+    );
+  });
+
+  app.get("/api/photos/:key", async (request, response) => {
+    const api = await actAs(userOf(request), "receive");
+    const id = parameter(request, "message");
+    if (!/^[\w.-]+\/[1-9]\d{0,14}$/.test(id))
+      throw new Refusal("This is not a message's id.");
+    const photo = await photos.find(request.params.key, id, api);
+    if (!photo) return void response.sendStatus(404);
+    // No browser runs the file as a page or a script, whatever follows its first bytes, and no cache outlives a retraction.
+    const headers = {
+      "Content-Type": photo.type,
+      "Content-Disposition": `attachment; filename="${photo.name}"`,
+      "Content-Security-Policy": "default-src 'none'; sandbox",
+      "X-Content-Type-Options": "nosniff",
+      "Cache-Control": "no-store",
+    };
+    response.sendFile(photo.key, { root: photoFolder, headers });
+  });
+
   app.use("/api", express.json());
 
   app.post("/api/login", (request, response) => {
-    response.json({ urls, goods: userOf(request) === BUYER ? GOODS : [] });
+    const goods = userOf(request) === BUYER ? GOODS : [];
+    response.json({ urls, goods, people: [BUYER, SELLER], channel: CHANNEL });
   });
 
   app.post("/api/token", async (request, response) => {
@@ -118,7 +174,8 @@ export async function startBackEnd({
       JSON.stringify([buyer, item, field(request, "key")]),
     );
     const order = `order-${hash.digest("hex").slice(0, 24)}`;
-    await issuer.putGroup(order, { members: [buyer, SELLER], title: item });
+    const members = [buyer, SELLER];
+    await issuer.putGroup(order, { pair: true, members, title: item });
     await announce(order, `Order placed: ${item}`, "placed");
     // Jobs with the same order key run one at a time, in order, however many workers there are.
     for (const step of ["pack", "label", "ship"]) {
@@ -132,11 +189,30 @@ export async function startBackEnd({
   });
 
   app.post("/api/send", async (request, response) => {
-    const text = field(request, "text");
-    const api = await check(userOf(request), text);
+    const user = userOf(request);
+    const [to, text] = [field(request, "to"), field(request, "text")];
+    const api = await check(user, text);
     const idempotencyKey = field(request, "idempotencyKey");
+    const { thread, mentions, headers } = sendOptions(request);
+    // The back end takes only the keys from the browser, and writes the header itself.
+    const keys = attachmentsOf(headers).map(({ key }) => key);
+    const attachments = JSON.stringify(
+      photos.claim(keys, user, to, idempotencyKey),
+    );
+    const sent = await api.send(to, text, {
+      idempotencyKey,
+      thread,
+      mentions,
+      headers: keys.length > 0 ? { attachments } : {},
+    });
+    photos.bind(keys, sent.id);
+    response.json(sent);
+  });
+
+  app.post("/api/search", async (request, response) => {
+    const api = await actAs(userOf(request), "receive");
     response.json(
-      await api.send(field(request, "to"), text, { idempotencyKey }),
+      await search(api, field(request, "room"), field(request, "phrase")),
     );
   });
 
@@ -171,6 +247,35 @@ function field(request: Request, name: string): string {
   if (typeof value !== "string")
     throw new Refusal(`The field ${name} must be a string.`);
   return value;
+}
+
+function sendOptions(request: Request) {
+  const options = request.body as Pick<
+    SendOptions,
+    "thread" | "mentions" | "headers"
+  >;
+  const { thread = 1, mentions = [] } = options;
+  // A mention must not carry an unchecked text.
+  const isUser = (name: string) => name === BUYER || name === SELLER;
+  if (!Array.isArray(mentions) || !mentions.every(isUser))
+    throw new Refusal("Only users can be mentioned.");
+  if (!Number.isSafeInteger(thread) || thread < 1)
+    throw new Refusal("The thread must be a message's number.");
+  return options;
+}
+
+function parameter(request: Request, name: string): string {
+  const value = request.query[name];
+  if (typeof value !== "string" || !value)
+    throw new Refusal(`The parameter ${name} is missing.`);
+  return value;
+}
+
+function pixels(request: Request, name: string): number {
+  const value = parameter(request, name);
+  if (!/^[1-9]\d{0,4}$/.test(value))
+    throw new Refusal(`The ${name} is invalid.`);
+  return Number(value);
 }
 
 /** A timeline repeats a post after 503, waits as Retry-After says, and shows the text of a 422 as the item's error. */

@@ -22,6 +22,7 @@ const {
 const address = `http://127.0.0.1:${PORT}`;
 const urls = (PEERLINK_URLS ?? "http://127.0.0.1:7421").split(",");
 const directory = resolve("target/router");
+const photoFolder = resolve("target/photos");
 const secretFile = JWT_SECRET_FILE ?? `${directory}/secret`;
 
 function start(
@@ -94,11 +95,13 @@ await api.request("PUT", "/v1/peers/market/grant", {
   json: { issuer: "market" },
 });
 
+rmSync(photoFolder, { recursive: true, force: true });
 await startBackEnd({
   urls,
   token: market.token,
   secret: readFileSync(secretFile, "utf8").trimEnd(),
   port: Number(PORT),
+  photoFolder,
 });
 start(python, ["market/worker.py"], {
   env: {

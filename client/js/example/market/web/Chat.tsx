@@ -1,13 +1,16 @@
-import type { Timeline, TimelineMessage } from "peerlink";
+import type { Timeline, TimelineItem, TimelineMessage } from "peerlink";
 import { useTimeline } from "peerlink/react";
 import {
   useEffect,
+  useRef,
   useState,
   useSyncExternalStore,
-  type FormEvent,
+  type ReactNode,
 } from "react";
+import { Composer } from "./Composer";
 import { LoadError } from "./LoadError";
 import { Message } from "./Message";
+import type { Session } from "./session";
 
 function onVisibilityChange(listener: () => void) {
   document.addEventListener("visibilitychange", listener);
@@ -15,50 +18,52 @@ function onVisibilityChange(listener: () => void) {
 }
 
 export function Chat({
+  session,
   timeline,
   title,
-  self,
+  root,
+  jumps,
+  onThread,
   onBack,
+  children,
 }: {
+  session: Session;
   timeline: Timeline;
   title?: string;
-  self: string;
+  /** A thread's root, which belongs to the channel's timeline. */
+  root?: { timeline: Timeline; item?: TimelineItem };
+  /** Counts the finished jumps, because two of them can have the same anchor. */
+  jumps?: number;
+  onThread?: (root: number) => void;
   onBack: () => void;
+  children?: ReactNode;
 }) {
-  const { items, error, typists, hasOlder, hasNewer } = useTimeline(timeline);
+  const { items, error, typists, hasOlder, hasNewer, anchor } =
+    useTimeline(timeline);
   const visible = useSyncExternalStore(
     onVisibilityChange,
     () => !document.hidden,
   );
-  const [text, setText] = useState("");
+  const log = useRef<HTMLDivElement>(null);
   const [editing, setEditing] = useState<TimelineMessage>();
 
   useEffect(() => {
     if (visible) timeline.markRead();
   }, [timeline, items, visible]);
 
-  function compose(message?: TimelineMessage) {
-    setEditing(message);
-    setText(message?.text ?? "");
-  }
-
-  function type(value: string) {
-    setText(value);
-    timeline.signalTyping();
-  }
-
-  function submit(event: FormEvent) {
-    event.preventDefault();
-    void (editing ? timeline.edit(editing.id, text) : timeline.send(text));
-    compose();
-  }
+  // A jump sets the anchor, and a return to the newest messages clears it.
+  useEffect(() => {
+    const found = log.current?.querySelector("[aria-current=true]");
+    if (found) found.scrollIntoView({ block: "center" });
+    else log.current?.scrollTo(0, 0);
+  }, [anchor, jumps]);
 
   return (
     <section className="chat">
       <header>
         <button
-          className="back"
-          aria-label="Back to the orders"
+          className={root ? undefined : "back"}
+          aria-label={root ? "Back to the channel" : "Back to the orders"}
           onClick={onBack}
         >
           ←
@@ -70,13 +75,22 @@ export function Chat({
           </small>
         ))}
       </header>
+      {children}
       <LoadError
         what="The chat"
         error={error}
         onRetry={() => void timeline.refresh()}
       />
-      <div className="messages" role="log">
+      <div className="messages" role="log" ref={log}>
         <ol>
+          {root?.item && (
+            <Message
+              session={session}
+              item={root.item}
+              timeline={root.timeline}
+            />
+          )}
+          {root && <li className="notice">Replies</li>}
           {hasOlder && (
             <li>
               <button onClick={() => void timeline.loadOlder()}>
@@ -89,12 +103,17 @@ export function Chat({
               key={item.key}
               item={item}
               timeline={timeline}
-              own={item.sender === self}
-              onEdit={compose}
+              session={session}
+              isAnchor={!item.pending && item.id === anchor}
+              onEdit={setEditing}
+              onThread={onThread}
             />
           ))}
           {hasNewer && (
             <li>
+              <button onClick={() => void timeline.loadNewer()}>
+                Newer messages
+              </button>{" "}
               <button onClick={() => void timeline.loadNewest()}>
                 Newest messages
               </button>
@@ -102,23 +121,13 @@ export function Chat({
           )}
         </ol>
       </div>
-      <form onSubmit={submit}>
-        <input
-          aria-label="Message"
-          placeholder="Message, or ask @assistant"
-          maxLength={2_000}
-          value={text}
-          onChange={(event) => type(event.target.value)}
-        />
-        {editing && (
-          <button type="button" onClick={() => compose()}>
-            Cancel
-          </button>
-        )}
-        <button className="primary" disabled={!text.trim()}>
-          {editing ? "Save" : "Send"}
-        </button>
-      </form>
+      <Composer
+        key={editing?.id}
+        session={session}
+        timeline={timeline}
+        editing={editing}
+        onDone={() => setEditing(undefined)}
+      />
     </section>
   );
 }

@@ -1,4 +1,7 @@
 import type { Timeline, TimelineItem, TimelineMessage } from "peerlink";
+import { attachmentsOf } from "../attachments";
+import { Photo } from "./Photo";
+import type { Session } from "./session";
 
 /** The routers accept only these; see issuer.conf. */
 const EMOJI = ["👍", "🎉"];
@@ -12,8 +15,10 @@ const STREAM_STATES = {
 interface Props {
   item: TimelineItem;
   timeline: Timeline;
-  own: boolean;
-  onEdit: (message: TimelineMessage) => void;
+  session: Session;
+  isAnchor?: boolean;
+  onEdit?: (message: TimelineMessage) => void;
+  onThread?: (root: number) => void;
 }
 
 function stateOf(item: TimelineItem): string {
@@ -22,25 +27,68 @@ function stateOf(item: TimelineItem): string {
   if (item.changing) return "Saving…";
   if (item.states?.READ) return "Read";
   if (item.states?.DELIVERED) return "Delivered";
-  return item.states && !item.states.SENT ? "Not delivered" : "Sent";
+  // A channel's message has no recipients, and so no states.
+  const hasEnded =
+    Object.keys(item.states ?? {}).length > 0 && !item.states?.SENT;
+  return hasEnded ? "Not delivered" : "Sent";
 }
 
-export function Message({ item, timeline, own, onEdit }: Props) {
+export function Message(props: Props) {
+  const { item, timeline, session, isAnchor, onEdit, onThread } = props;
   if (item.headers.kind === "notice")
     return <li className="notice">{item.text}</li>;
   const message = item.pending ? undefined : item;
-  if (message?.retracted) return <li className="notice">Message deleted</li>;
+  const replies = message?.replies ?? 0;
+  const threadButton = message && onThread && (
+    <button onClick={() => onThread(message.sequence)}>
+      {replies === 0
+        ? "Reply"
+        : replies === 1
+          ? "1 reply"
+          : `${replies} replies`}
+    </button>
+  );
+  if (message?.retracted)
+    return (
+      <li className="notice">Message deleted {replies > 0 && threadButton}</li>
+    );
   if (message?.withheld)
     return <li className="notice">Edited after you left</li>;
-  const time = item.sentAt.toLocaleTimeString([], { timeStyle: "short" });
+  const isToday = item.sentAt.toDateString() === new Date().toDateString();
+  const dateStyle = isToday ? undefined : "medium";
+  const time = item.sentAt.toLocaleString([], {
+    dateStyle,
+    timeStyle: "short",
+  });
+  const own = item.sender === session.client.name;
+  const isMentioned = item.mentions?.includes(session.client.name);
+  const isAssistant = item.headers.kind === "assistant";
 
   return (
-    <li className={own ? "message own" : "message"}>
-      <p aria-busy={message?.stream === "open"}>{item.text}</p>
+    <li className={own ? "message own" : "message"} aria-current={isAnchor}>
+      {timeline.thread && !own && !isAssistant && (
+        <small className="person">{item.sender}</small>
+      )}
+      {attachmentsOf(item.headers).map((attachment) => (
+        <Photo
+          key={attachment.key}
+          session={session}
+          attachment={attachment}
+          messageId={message?.id}
+        />
+      ))}
+      {(item.text || isAssistant) && (
+        <p
+          className={isMentioned && !own ? "mention" : undefined}
+          aria-busy={message?.stream === "open"}
+        >
+          {item.text}
+        </p>
+      )}
       <footer>
         <small>
           {[
-            item.headers.kind === "assistant" && "Assistant",
+            isAssistant && "Assistant",
             time,
             message?.stream && STREAM_STATES[message.stream],
             message?.editedAt && "Edited",
@@ -58,7 +106,8 @@ export function Message({ item, timeline, own, onEdit }: Props) {
               timeline={timeline}
             />
           ))}
-        {message && own && (
+        {threadButton}
+        {message && !message.imported && own && onEdit && (
           <button onClick={() => onEdit(message)}>Edit</button>
         )}
         {message && own && (

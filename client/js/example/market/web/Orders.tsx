@@ -1,9 +1,16 @@
-import type { Timeline } from "peerlink";
+import type { ConversationItem, Timeline } from "peerlink";
 import { useConversationList } from "peerlink/react";
 import { useState } from "react";
+import { Channel } from "./Channel";
 import { Chat } from "./Chat";
 import { LoadError } from "./LoadError";
 import type { Session } from "./session";
+
+function previewOf({ lastMessage }: ConversationItem) {
+  if (lastMessage?.retracted) return "Message deleted";
+  if (lastMessage?.withheld) return "Edited after you left";
+  return lastMessage && (lastMessage.text || "Photo");
+}
 
 export function Orders({
   session,
@@ -12,21 +19,28 @@ export function Orders({
   session: Session;
   offline: boolean;
 }) {
-  const { client, goods } = session;
+  const { client, goods, channel } = session;
   const {
     list,
-    items: orders,
+    items: rooms,
     loaded,
     hasMore,
     error: loadError,
   } = useConversationList(client);
   const [chat, setChat] = useState<Timeline>();
   const [error, setError] = useState<Error>();
-  const title = orders.find((order) => order.name === chat?.name)?.displayName;
+  const title = rooms.find((room) => room.name === chat?.name)?.displayName;
+  const View = chat?.thread ? Channel : Chat;
 
-  function open(order: string) {
+  function open(room: string, isChannel = false) {
     setError(undefined);
-    setChat(session.openChat(order));
+    setChat(session.openChat(room, isChannel ? "none" : undefined));
+  }
+
+  async function join() {
+    await client.http.joinGroup(channel);
+    await list?.refresh();
+    open(channel, true);
   }
 
   return (
@@ -48,23 +62,21 @@ export function Orders({
           onRetry={() => void list?.refresh()}
         />
         <ul>
-          {orders.map(({ key, name, displayName, lastMessage, unread }) => (
-            <li key={key}>
+          {rooms.map((room) => (
+            <li key={room.key}>
               <button
-                aria-current={name === chat?.name}
-                onClick={() => open(name)}
+                aria-current={room.name === chat?.name}
+                onClick={() => open(room.name, room.channel)}
               >
-                <b>{displayName}</b>
-                <small>
-                  {lastMessage?.retracted
-                    ? "Message deleted"
-                    : lastMessage?.withheld
-                      ? "Edited after you left"
-                      : lastMessage?.text}
-                </small>
-                {unread > 0 && (
+                <span>
+                  <b>{room.displayName ?? room.name}</b>{" "}
+                  <small className="person">{room.pairedWith}</small>
+                </span>
+                <small>{previewOf(room)}</small>
+                {room.unread > 0 && (
                   <span className="badge" title="Unread">
-                    {unread}
+                    {room.unreadMentions > 0 && "@ "}
+                    {room.unread}
                   </span>
                 )}
               </button>
@@ -76,6 +88,11 @@ export function Orders({
         )}
         <footer>
           {error && <p role="alert">{error.message}</p>}
+          {loaded && !rooms.some((room) => room.name === channel) && (
+            <button onClick={() => void join().catch(setError)}>
+              Join the town square
+            </button>
+          )}
           {goods.map((item) => (
             <button
               key={item}
@@ -87,18 +104,16 @@ export function Orders({
         </footer>
       </nav>
       {chat ? (
-        <Chat
+        <View
           key={chat.name}
           timeline={chat}
           title={title}
-          self={client.name}
+          session={session}
           onBack={() => setChat(undefined)}
         />
       ) : (
         <p className="empty">
-          {loaded && orders.length === 0
-            ? "No orders yet."
-            : "Select an order."}
+          {loaded && rooms.length === 0 ? "No orders yet." : "Select an order."}
         </p>
       )}
     </main>

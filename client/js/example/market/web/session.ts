@@ -1,8 +1,16 @@
 // Connects the page to PeerLink and to the back end. This state is outside React, so it survives when components unmount.
 import { connect, type Options, type State, type Timeline } from "peerlink";
+import type { Hit } from "../search";
 
 /** Web Storage holds about 5 million characters for all chats together. */
 const SAVED_LENGTH_MAX = 200_000;
+
+interface Login {
+  urls: string[];
+  goods: string[];
+  people: string[];
+  channel: string;
+}
 
 export type Session = Awaited<ReturnType<typeof logIn>>;
 
@@ -38,9 +46,7 @@ export async function logIn(
     listeners.onState?.(state);
   }
 
-  const { urls, goods } = await call<{ urls: string[]; goods: string[] }>(
-    "login",
-  );
+  const { urls, ...market } = await call<Login>("login");
   // The client asks for a new JWT when the last one expires.
   const token = async () => (await call<{ jwt: string }>("token")).jwt;
   const client = await connect({
@@ -54,23 +60,53 @@ export async function logIn(
   const timelines = new Map<string, Timeline>();
 
   /** A timeline stays open, so that it still sends what was written offline after the user has left its chat. */
-  function openChat(order: string): Timeline {
-    const known = timelines.get(order);
+  function openChat(room: string, thread?: number | "none"): Timeline {
+    const key = `${user} ${room} ${thread ?? "all"}`;
+    const known = timelines.get(key);
     if (known) return known;
-    const key = `${user} ${order}`;
-    const timeline = client.timeline(order, {
+    closeIdleThreads();
+    const timeline = client.timeline(room, {
+      thread,
       saved: sessionStorage.getItem(key),
       typing: true,
       // The browser's JWT cannot send. The back end checks each text, and then sends it as the user.
-      send: ({ to, text, idempotencyKey, signal }) =>
-        post("send", { to, text, idempotencyKey }, signal),
+      send: ({ to, text, headers, thread, mentions, idempotencyKey, signal }) =>
+        post(
+          "send",
+          { to, text, headers, thread, mentions, idempotencyKey },
+          signal,
+        ),
       edit: ({ id, text, version, signal }) =>
         post("edit", { id, text, version }, signal),
     });
     saveOnChange(timeline, key);
-    timelines.set(order, timeline);
+    timelines.set(key, timeline);
     return timeline;
   }
+
+  /** A user can visit any number of threads, so only those with unsent texts or changes stay open. */
+  function closeIdleThreads() {
+    for (const [key, timeline] of timelines) {
+      const isBusy = timeline.items.some(
+        (item) => item.pending || item.changing,
+      );
+      if (typeof timeline.thread !== "number" || isBusy) continue;
+      timeline.close();
+      timelines.delete(key);
+      sessionStorage.removeItem(key);
+    }
+  }
+
+  async function download(key: string, message: string, signal: AbortSignal) {
+    const path = `${encodeURIComponent(key)}?message=${message}`;
+    const headers = { "X-User": user };
+    const response = await fetch(`/api/photos/${path}`, { headers, signal });
+    if (!response.ok) throw new Error(await response.text());
+    return response.blob();
+  }
+
+  const search = (room: string, phrase: string) =>
+    call<Hit[]>("search", { room, phrase });
 
   /** The key stays until the purchase has succeeded, so another click or a reload cannot buy twice. */
   async function buy(item: string): Promise<string> {
@@ -82,7 +118,7 @@ export async function logIn(
     return order;
   }
 
-  return { client, goods, openChat, buy };
+  return { ...market, user, client, openChat, download, search, buy };
 }
 
 function saveOnChange(timeline: Timeline, key: string) {

@@ -1,0 +1,2 @@
+/** An error whose message the browser shows. */
+export class Refusal extends Error {}
