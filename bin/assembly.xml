@@ -52,6 +52,7 @@
         <exclude>info.picocli</exclude>
         <exclude>org.jline</exclude>
         <exclude>me.tongfei</exclude>
+        <exclude>net.fellbaum</exclude>
         <exclude>org.knowm.xchart</exclude>
         <exclude>org.bouncycastle</exclude>
         <exclude>io.modelcontextprotocol.sdk</exclude>
@@ -70,6 +71,7 @@
         <include>info.picocli</include>
         <include>org.jline</include>
         <include>me.tongfei</include>
+        <include>net.fellbaum</include>
         <include>org.knowm.xchart</include>
         <include>org.bouncycastle</include>
       </includes>

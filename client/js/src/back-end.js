@@ -10,7 +10,8 @@ import { Webhook } from "./webhooks.js";
 /**
  * `sender` is a user's subject or peer name, or the back end's name. A message needs either `text` or `body_base64`, unless it is `retracted`.
  * @typedef {{sender: string, sent_at: string | Date, text?: string, body_base64?: string, content_type?: string,
- *     headers?: Record<string, string>, in_reply_to?: string, retracted?: boolean}} ImportedMessage
+ *     headers?: Record<string, string>, in_reply_to?: string, retracted?: boolean, thread?: number, mentions?: string[],
+ *     edited_at?: string | Date, reactions?: {key: string, users: string[]}[]}} ImportedMessage
  */
 
 /** Manages the users and groups of a JWT issuer. Get it from `http.backEnd(issuer)`. An operator must have granted the issuer to this peer. */

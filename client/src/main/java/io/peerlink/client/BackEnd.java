@@ -7,12 +7,16 @@ import io.peerlink.client.session.Rpc;
 import io.peerlink.protocol.v1.AddMembersRequest;
 import io.peerlink.protocol.v1.EraseUserRequest;
 import io.peerlink.protocol.v1.GetUserRequest;
+import io.peerlink.protocol.v1.ImportBlocksRequest;
 import io.peerlink.protocol.v1.ImportMessagesRequest;
 import io.peerlink.protocol.v1.ImportMessagesResponse;
 import io.peerlink.protocol.v1.ListManagedGroupsRequest;
+import io.peerlink.protocol.v1.ListReactorsRequest;
+import io.peerlink.protocol.v1.ListUserBlocksRequest;
 import io.peerlink.protocol.v1.PutUserRequest;
 import io.peerlink.protocol.v1.UserResponse;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -210,6 +214,73 @@ public final class BackEnd {
                 .<CompletableFuture<Long>>map(CompletableFuture::failedFuture)
                 .orElseGet(() ->
                         queries.call(Rpc.IMPORT_MESSAGES, request.build()).thenApply(ImportMessagesResponse::getLast));
+    }
+
+    /**
+     * One peer's reactions to one message.
+     *
+     * @param sequence the message's number in its group
+     * @param peer the name of the peer that reacted
+     * @param keys its reactions
+     */
+    public record Reactor(long sequence, String peer, List<String> keys) {
+        /** Copies the list. */
+        public Reactor {
+            keys = List.copyOf(keys);
+        }
+    }
+
+    /**
+     * Lists who reacted in a managed group, by message and name. A page with fewer than {@code limit} entries is the last one. It and the next two
+     * methods need routers of version 0.7.0.
+     *
+     * @param sequence the first message to list
+     * @param afterPeer continues that message after this name; empty for all its entries
+     * @param limit from 1 to 1,000
+     */
+    public CompletableFuture<List<Reactor>> reactors(String group, long sequence, String afterPeer, int limit) {
+        ListReactorsRequest request = ListReactorsRequest.newBuilder()
+                .setIssuer(issuer)
+                .setGroup(group)
+                .setSequence(sequence)
+                .setAfterPeer(afterPeer)
+                .setPageSize(Reads.pageSize(limit))
+                .build();
+        return queries.call(Rpc.LIST_REACTORS, request)
+                .thenApply(page -> page.getReactorsList().stream()
+                        .map(each -> new Reactor(each.getSequence(), each.getPeer(), each.getKeysList()))
+                        .toList());
+    }
+
+    /** Makes a user block up to 1,000 other existing users of the issuer. All are named by subject or peer name. It is safe to repeat. */
+    public CompletableFuture<Void> importBlocks(String subject, Collection<String> blocked) {
+        return queries.call(
+                        Rpc.IMPORT_BLOCKS,
+                        ImportBlocksRequest.newBuilder()
+                                .setIssuer(issuer)
+                                .setSubject(subject)
+                                .addAllBlocked(blocked)
+                                .build())
+                .thenApply(done -> null);
+    }
+
+    /** Returns the peer names of the issuer's users that this user blocks, in alphabetical order. */
+    public CompletableFuture<List<String>> blocks(String subject) {
+        return blocks(
+                ListUserBlocksRequest.newBuilder()
+                        .setIssuer(issuer)
+                        .setSubject(subject)
+                        .setPageSize(1_000),
+                new ArrayList<>());
+    }
+
+    private CompletableFuture<List<String>> blocks(ListUserBlocksRequest.Builder request, List<String> found) {
+        return queries.call(Rpc.LIST_USER_BLOCKS, request.build()).thenCompose(page -> {
+            found.addAll(page.getPeersList());
+            return page.getCursor().isEmpty()
+                    ? CompletableFuture.completedFuture(List.copyOf(found))
+                    : blocks(request.setAfterPeer(page.getCursor()), found);
+        });
     }
 
     /**

@@ -3,7 +3,9 @@ package io.peerlink.client;
 import com.google.protobuf.ByteString;
 import io.peerlink.protocol.v1.Header;
 import io.peerlink.protocol.v1.ImportMessagesRequest;
+import io.peerlink.protocol.v1.ImportedReaction;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.Optional;
 
 /** A message from another system, for {@link BackEnd#importMessages}. Its sender is a user's subject or peer name, or the back end's name. Immutable. */
@@ -49,6 +51,27 @@ public final class ImportedMessage {
     /** Returns a copy that answers a message. The messages of an import get consecutive sequences, so their ids are known in advance. */
     public ImportedMessage inReplyTo(MessageId original) {
         return new ImportedMessage(wire.toBuilder().setInReplyTo(original.toString()));
+    }
+
+    /** Returns a copy that is a reply in the thread of an earlier message. It and the next three methods need routers of version 0.7.0. */
+    public ImportedMessage inThread(long root) {
+        return new ImportedMessage(wire.toBuilder().setThread(root));
+    }
+
+    /** Returns a copy that also mentions these existing users, up to 50 in total. */
+    public ImportedMessage mentioning(Collection<String> users) {
+        return new ImportedMessage(wire.toBuilder().addAllMentions(users));
+    }
+
+    /** Returns a copy that shows the time of its last edit. */
+    public ImportedMessage editedAt(Instant time) {
+        return new ImportedMessage(wire.toBuilder().setEditedAtMs(time.toEpochMilli()));
+    }
+
+    /** Returns a copy to which these existing users have reacted. A message takes up to 20 keys, and an import up to 5,000 mentions and reactions. */
+    public ImportedMessage withReaction(String key, Collection<String> users) {
+        return new ImportedMessage(wire.toBuilder()
+                .addReactions(ImportedReaction.newBuilder().setKey(key).addAllUsers(users)));
     }
 
     /** Returns the bytes that the message adds to an import, at most. */

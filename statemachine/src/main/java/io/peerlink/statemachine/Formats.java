@@ -103,8 +103,17 @@ public final class Formats {
         };
     }
 
+    private static boolean hasRoomFields(BackEndCommand.Imported message) {
+        return message.getThread() != 0
+                || message.getMentionsCount() > 0
+                || message.getEditedAtMs() != 0
+                || message.getReactionsCount() > 0;
+    }
+
     public static int of(BackEndCommand command) {
-        if (command.hasPutImportMarks()) {
+        if (command.hasPutImportMarks()
+                || command.hasImportBlocks()
+                || command.getImportMessages().getMessagesList().stream().anyMatch(Formats::hasRoomFields)) {
             return VERSION_0_7;
         }
         if (command.hasImportMessages()) {

@@ -27,6 +27,11 @@ public interface TimelineView {
     /** @param after {@link OwnReactions#position} of the previous page's last entry; empty for the first page */
     List<OwnReactions> reactionsOf(String peer, ByteString after, int entriesMax);
 
+    /** Returns who reacted in a conversation, by sequence and name, from this message on and after this peer. */
+    List<Reactor> reactors(String conversation, long sequence, String afterPeer, int entriesMax);
+
+    record Reactor(long sequence, String peer, List<String> keys) {}
+
     /** Returns the peer's imported messages in a group above a sequence, even if it cannot read the group. The scan is bounded. */
     ImportPage importsOf(String peer, String group, long afterSequence, int messagesMax);
 

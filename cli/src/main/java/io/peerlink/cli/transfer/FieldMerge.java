@@ -20,6 +20,7 @@ final class FieldMerge {
         TAGS(2),
         LISTED(3),
         SUSPENDED(4),
+        BLOCKS(5),
 
         TITLE(0),
         RETENTION(1),

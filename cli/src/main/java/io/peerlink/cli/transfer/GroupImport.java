@@ -124,6 +124,13 @@ final class GroupImport {
                 to.warnings()
                         .add(message.line(), name + "/" + message.number() + " was retracted, and stays retracted");
             }
+            for (FileMessage message : differences.incomplete()) {
+                to.warnings()
+                        .add(
+                                message.line(),
+                                name + "/" + message.number()
+                                        + " is already stored, and gets no more mentions or reactions");
+            }
         }
         return messages.subList(common, messages.size());
     }
@@ -131,8 +138,9 @@ final class GroupImport {
     /** Returns the messages that the group still lacks. */
     private List<FileMessage> append(List<FileMessage> messages) {
         long after = messages.get(0).number() - 1;
-        List<ImportedMessage> imported =
-                messages.stream().map(message -> message.imported(users)).toList();
+        List<ImportedMessage> imported = messages.stream()
+                .map(message -> message.imported(users, to.marks().isSupported()))
+                .toList();
         Optional<Long> last =
                 tasks.callUnless(ErrorCode.IMPORT_MISMATCH, () -> to.backEnd().importMessages(name, after, imported));
         if (last.isPresent()) {
@@ -198,7 +206,8 @@ final class GroupImport {
                 .withTitle(line.title().orElse(""))
                 .withSharedHistory(line.sharedHistory().orElse(true) || room.messages() > 0)
                 .withAnnouncements(line.announcements().orElse(false));
-        GroupSettings complete = line.retention().map(wanted::withRetention).orElse(wanted);
+        GroupSettings ofKind = line.isChannel() ? wanted.asChannel() : line.isPair() ? wanted.asPair() : wanted;
+        GroupSettings complete = line.retention().map(ofKind::withRetention).orElse(ofKind);
         Optional<PutGroupResult> result =
                 tasks.callUnless(ErrorCode.NAME_TAKEN, () -> to.backEnd().putGroup(name, List.of(), complete));
         if (result.isPresent()) {

@@ -46,6 +46,16 @@ final class GroupPlan {
         settings.changing()
                 .filter(any -> !state.mayReplace())
                 .ifPresent(fields -> refuseInUse(room.settings().line(), "change its " + fields));
+        Line.Group line = room.settings().value();
+        if (line.channel()
+                .filter(wanted -> wanted != state.info().channel())
+                .or(() -> line.pair().filter(wanted -> wanted != state.info().pair()))
+                .isPresent()) {
+            conflicts.add(
+                    room.settings().line(),
+                    "the group " + name + " exists, and cannot change between a group, a channel and a room for two",
+                    "give the group another name");
+        }
         planMembers();
     }
 

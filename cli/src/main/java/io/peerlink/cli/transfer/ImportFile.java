@@ -1,5 +1,6 @@
 package io.peerlink.cli.transfer;
 
+import com.google.gson.JsonObject;
 import io.peerlink.text.Durations;
 import java.io.EOFException;
 import java.io.IOException;
@@ -7,16 +8,23 @@ import java.io.InputStream;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 
 /** The validated lines of an import, sorted by user and by group. The lines of the file can be in any order. Not thread-safe. */
 public final class ImportFile implements AutoCloseable {
     private static final int DECLARED = 0;
     private static final int NAMED = 1;
+    private static final int BLOCK = 2;
+    /** Bounds the memory of one user. It is 100 times the routers' default limit. */
+    private static final int BLOCKS_MAX = 100_000;
+
     private static final int RECENT_USERS_MAX = 10_000;
     private static final int BACK_END_NAMES_MAX = 1_000;
 
@@ -40,24 +48,54 @@ public final class ImportFile implements AutoCloseable {
     private long groupsWithOwnRetention;
     private long memberCount;
     private long messageCount;
+    private long reactionCount;
+    private boolean hasBlocks;
+    private long firstLineForRooms;
+    private long firstReactionCounts;
 
     public ImportFile(Progress progress) {
         this.progress = progress;
-        this.problems = new Problems(progress::note);
+        this.problems = new Problems(progress);
     }
 
     /** Reads and validates the whole input. Throws {@link CliException} if a line is invalid, or contradicts another one. */
     public void read(InputStream input) {
         readLines(input);
+        validate();
+    }
+
+    /** Like {@link #read(InputStream)}, for a Slack export. */
+    public void read(SlackExport slack) {
+        Hash64 content = new Hash64();
+        progress.namePlaces(slack::place);
+        slack.convert(progress, (text, number) -> {
+            try {
+                content.add(text);
+                add(number, LineParser.parse(text), text);
+            } catch (InvalidLine e) {
+                problems.invalid(number, String.valueOf(e.getMessage()));
+            }
+        });
+        hash = content.finish();
+        validate();
+    }
+
+    private void validate() {
         problems.requireNone();
+        if (firstReactionCounts != 0 && reactionCount == 0) {
+            warnings.put(
+                    "the field reactions is not imported; write a line of the type reaction for each user",
+                    firstReactionCounts);
+        }
         forEachUser(user -> userCount++);
         for (Spool.Cursor items = rooms.read(); items.peek().isPresent() && !problems.isFull(); ) {
-            Room room = new Room(items, problems);
+            Room room = new Room(items, problems, this::isBackEnd);
             check(room);
             room.skipMessages();
         }
         problems.requireNone();
-        warnings.forEach((warning, line) -> progress.note("warning: " + warning + " (first in line " + line + ")"));
+        warnings.forEach(
+                (warning, line) -> progress.note("warning: " + warning + " (first in " + progress.place(line) + ")"));
     }
 
     private void readLines(InputStream input) {
@@ -105,16 +143,39 @@ public final class ImportFile implements AutoCloseable {
         } else if (line instanceof Line.OfGroup ofGroup) {
             Room.add(rooms, number, ofGroup, text);
         }
-        if (line instanceof Line.Member member) {
+        if (firstLineForRooms == 0 && needsRooms(line)) {
+            firstLineForRooms = number;
+        }
+        if (line instanceof Line.Block block) {
+            users.add(new Spool.Key(block.user(), BLOCK, 0, number), block.blocked());
+            addNamedUser(number, block.user());
+            addNamedUser(number, block.blocked());
+            hasBlocks = true;
+        } else if (line instanceof Line.Reaction reaction) {
+            addNamedUser(number, reaction.user());
+            reactionCount++;
+        } else if (line instanceof Line.Member member) {
             addNamedUser(number, member.user());
         } else if (line instanceof Line.Message message) {
             addNamedUser(number, message.sender());
             int bytes = message.content().map(content -> content.body().size()).orElse(0);
             largestBody = bytes > largestBody.value() ? new Numbered<>(number, bytes) : largestBody;
-            if (message.hasUnimportedFields()) {
-                warnings.putIfAbsent("reactions and the times of edits are not imported", number);
+            message.mentions().forEach(user -> addNamedUser(number, user));
+            if (message.hasInvalidEditTime()) {
+                warnings.putIfAbsent("edited_at is dropped where it would not be valid as sent_at", number);
+            }
+            if (message.hasReactionCounts() && firstReactionCounts == 0) {
+                firstReactionCounts = number;
             }
         }
+    }
+
+    private static boolean needsRooms(Line line) {
+        return line instanceof Line.Block
+                || line instanceof Line.Reaction
+                || (line instanceof Line.Group group && (group.isChannel() || group.isPair()))
+                || (line instanceof Line.Message message
+                        && (message.thread().isPresent() || !message.mentions().isEmpty()));
     }
 
     private void addNamedUser(long line, String user) {
@@ -148,9 +209,7 @@ public final class ImportFile implements AutoCloseable {
                     "groups with messages get a shared history, so that every present and future member can read them",
                     line);
         }
-        room.firstLostReply()
-                .ifPresent(reply -> warnings.putIfAbsent(
-                        "in_reply_to is dropped where the group has no message with that id", reply.line()));
+        room.warnings().forEach(warnings::putIfAbsent);
     }
 
     /** Throws {@link CliException} if a line exceeds a limit of the routers. */
@@ -181,7 +240,7 @@ public final class ImportFile implements AutoCloseable {
             String name = first.key().name();
             boolean declared = first.key().kind() == DECLARED;
             Line.User user = declared ? (Line.User) LineParser.parse(first.value()) : Line.User.undeclared(name);
-            while (items.isAt(name)) {
+            while (items.isAt(name) && !items.isAt(name, BLOCK)) {
                 Spool.Item other = items.next();
                 Optional<Line.User> merged = other.key().kind() == DECLARED
                         ? user.merge((Line.User) LineParser.parse(other.value()))
@@ -194,17 +253,58 @@ public final class ImportFile implements AutoCloseable {
                                     + " differently");
                 }
             }
+            List<String> blocks = readBlocks(items, name);
             if (!user.backEnd()) {
                 undeclaredUsers += declared ? 0 : 1;
-                action.accept(new Numbered<>(first.key().line(), user));
+                action.accept(new Numbered<>(first.key().line(), user.withBlocks(blocks)));
             }
         }
+    }
+
+    private List<String> readBlocks(Spool.Cursor items, String user) {
+        SortedSet<String> blocked = new TreeSet<>();
+        while (items.isAt(user)) {
+            Spool.Item block = items.next();
+            if (blocked.size() < BLOCKS_MAX) {
+                blocked.add(block.value());
+            } else {
+                problems.invalid(block.key().line(), "the user has more than 100,000 blocks");
+            }
+        }
+        return List.copyOf(blocked);
+    }
+
+    boolean hasBlocks() {
+        return hasBlocks;
+    }
+
+    /** Returns the first line that routers before version 0.7.0 cannot import. */
+    Optional<Long> firstLineForRooms() {
+        return Optional.of(firstLineForRooms).filter(line -> line != 0);
+    }
+
+    /** Writes one JSON line for each message that has an id, with the id that the routers give it. */
+    public void writeIds(Consumer<JsonObject> lines) {
+        forEachRoom(room -> {
+            for (var next = room.nextMessage();
+                    next.isPresent() && !room.settings().value().deleted();
+                    next = room.nextMessage()) {
+                FileMessage message = next.get();
+                message.message().id().ifPresent(id -> {
+                    JsonObject line = new JsonObject();
+                    line.addProperty("group", message.message().group());
+                    line.addProperty("id", id);
+                    line.addProperty("new_id", room.name() + "/" + message.number());
+                    lines.accept(line);
+                });
+            }
+        });
     }
 
     /** Visits each group by name, including the deleted ones. */
     void forEachRoom(Consumer<Room> action) {
         for (Spool.Cursor items = rooms.read(); items.peek().isPresent(); ) {
-            Room room = new Room(items, problems);
+            Room room = new Room(items, problems, this::isBackEnd);
             action.accept(room);
             room.skipMessages();
         }
@@ -222,10 +322,23 @@ public final class ImportFile implements AutoCloseable {
 
     /** The contents of the file, without its deleted groups. */
     public record Counts(
-            long users, long undeclaredUsers, long groups, long groupsWithOwnRetention, long members, long messages) {}
+            long users,
+            long undeclaredUsers,
+            long groups,
+            long groupsWithOwnRetention,
+            long members,
+            long messages,
+            long reactions) {}
 
     public Counts counts() {
-        return new Counts(userCount, undeclaredUsers, groupCount, groupsWithOwnRetention, memberCount, messageCount);
+        return new Counts(
+                userCount,
+                undeclaredUsers,
+                groupCount,
+                groupsWithOwnRetention,
+                memberCount,
+                messageCount,
+                reactionCount);
     }
 
     @Override

@@ -1,14 +1,18 @@
 package io.peerlink.cli.transfer;
 
 import io.peerlink.cli.error.CliException;
+import io.peerlink.cli.error.ExitCode;
 import io.peerlink.cli.transfer.GroupImport.Mode;
 import io.peerlink.client.BackEnd;
+import io.peerlink.client.ErrorCode;
 import io.peerlink.client.PeerLinkClient;
 import io.peerlink.client.PeerLinkException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
 
 /**
  * Imports a validated file in four phases: the comparison with existing groups, the users, the groups with their messages, and the members. A
@@ -20,6 +24,9 @@ public final class Importer implements AutoCloseable {
     private static final int BATCH_MESSAGES_MAX = 1_000;
     /** A quarter of the routers' limit, because other users' sends wait while a log entry is written. */
     private static final int BATCH_BYTES_MAX = 256 * 1_024;
+
+    /** The mentions and reactions of a batch. It is below the routers' limit for the same reason. */
+    private static final int BATCH_REFERENCES_MAX = 1_000;
 
     private final ImportFile file;
     private final Progress progress;
@@ -34,7 +41,7 @@ public final class Importer implements AutoCloseable {
         BackEnd backEnd = client.backEnd(issuer);
         this.file = file;
         this.progress = progress;
-        this.tasks = new ImportTasks(new Problems(progress::note));
+        this.tasks = new ImportTasks(new Problems(progress));
         Marks marks = new Marks(backEnd.importMarks(file.hash()), tasks);
         this.to = new Destination(client, issuer, backEnd, tasks, marks, new Warnings(progress));
         this.users = new UserImport(to, file);
@@ -59,8 +66,16 @@ public final class Importer implements AutoCloseable {
 
     private void check() {
         if (!to.marks().isSupported()) {
+            file.firstLineForRooms().ifPresent(line -> {
+                throw new CliException(
+                        ExitCode.of(ErrorCode.UPGRADE_PENDING),
+                        ErrorCode.UPGRADE_PENDING.name(),
+                        progress.place(line)
+                                + ": threads, mentions, reactions, blocks, channels and rooms for two need routers of version 0.7.0",
+                        "upgrade every router; nothing was changed");
+            });
             progress.note("warning: routers before version 0.7.0 do not record imports, so a repeat can undo later"
-                    + " changes of users and members");
+                    + " changes of users and members; they also drop the times of edits");
         }
         if (!tasks.call(() -> to.backEnd().groups("", 1)).items().isEmpty()) {
             phase(() -> submitRooms(Mode.CHECK, "messages checked"));
@@ -69,7 +84,12 @@ public final class Importer implements AutoCloseable {
 
     private void apply() {
         tasks.startChanges();
-        phase(this::submitUsers);
+        // A user's blocks follow the creation of the users that they name, and share one mark with its other fields.
+        phase(() -> submitUsers(user -> Optional.of(user.blocks().isEmpty() ? user : user.withoutFields())));
+        if (file.hasBlocks()) {
+            phase(() -> submitUsers(
+                    user -> Optional.of(user).filter(any -> !user.blocks().isEmpty())));
+        }
         if (users.erasedCount() > 0) {
             progress.note("warning: " + users.erasedCount()
                     + " users of the file are erased, so their messages are imported as retracted");
@@ -93,12 +113,14 @@ public final class Importer implements AutoCloseable {
         to.marks().flush();
     }
 
-    private void submitUsers() {
+    private void submitUsers(Function<Line.User, Optional<Line.User>> part) {
         AtomicLong done = new AtomicLong();
-        file.forEachUser(user -> tasks.submit(user.line(), NOW, () -> {
-            users.put(user);
-            progress.report("users", done.incrementAndGet(), file.counts().users());
-        }));
+        file.forEachUser(user -> part.apply(user.value())
+                .ifPresent(fields -> tasks.submit(user.line(), NOW, () -> {
+                    users.put(new Numbered<>(user.line(), fields));
+                    progress.report(
+                            "users", done.incrementAndGet(), file.counts().users());
+                })));
     }
 
     private void submitRooms(Mode mode, String label) {
@@ -115,9 +137,11 @@ public final class Importer implements AutoCloseable {
         var next = room.nextMessage();
         do {
             List<FileMessage> batch = new ArrayList<>();
+            int references = 0;
             for (int bytes = 0; next.isPresent() && batch.size() < BATCH_MESSAGES_MAX; next = room.nextMessage()) {
-                bytes += next.get().imported(users).size();
-                if (bytes > BATCH_BYTES_MAX && !batch.isEmpty()) {
+                bytes += next.get().imported(users, true).size();
+                references += next.get().references();
+                if ((bytes > BATCH_BYTES_MAX || references > BATCH_REFERENCES_MAX) && !batch.isEmpty()) {
                     break;
                 }
                 batch.add(next.get());

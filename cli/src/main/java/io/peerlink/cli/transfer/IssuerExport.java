@@ -28,6 +28,7 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Writes a follower's events as the lines that {@link LineParser} reads. A user's line precedes the first line that names it. One thread at a time. */
@@ -44,7 +45,9 @@ public final class IssuerExport implements FollowHandler {
     private final Set<String> described = new HashSet<>();
 
     private final boolean repeatsUsers;
-    private boolean listsBans = true;
+    private final ReactorPages reactors;
+    /** Whether the routers list bans, blocks and the users of reactions. */
+    private volatile boolean listsAll = true;
 
     /** @param repeatsUsers whether each group's line comes with the current lines of its members, as a long-running export needs */
     public IssuerExport(
@@ -55,6 +58,7 @@ public final class IssuerExport implements FollowHandler {
             Consumer<JsonObject> lines,
             Consumer<String> notes) {
         this.backEnd = backEnd;
+        this.reactors = new ReactorPages(backEnd);
         this.self = self;
         this.defaultRetention = defaultRetention;
         this.repeatsUsers = repeatsUsers;
@@ -107,7 +111,8 @@ public final class IssuerExport implements FollowHandler {
     }
 
     private void group(FollowEvent.Group group) {
-        SortedSet<String> bans = bans(group.group());
+        SortedSet<String> bans =
+                new TreeSet<>(ifListed(() -> backEnd.bans(group.group()).join()));
         List<String> users = Stream.concat(group.members().stream().map(GroupMember::peer), bans.stream())
                 .distinct()
                 .toList();
@@ -120,6 +125,8 @@ public final class IssuerExport implements FollowHandler {
         addIf(line, "retention", !group.retention().equals(defaultRetention), Durations.format(group.retention()));
         line.addProperty("history", group.info().sharedHistory() ? "shared" : "joined");
         addIfTrue(line, "announcements", group.info().announcements());
+        addIfTrue(line, "channel", group.info().channel());
+        addIfTrue(line, "pair", group.info().pair());
         if (!group.info().isPrivate()) {
             line.addProperty("private", false);
         }
@@ -141,19 +148,20 @@ public final class IssuerExport implements FollowHandler {
         }
     }
 
-    private SortedSet<String> bans(String group) {
+    /** Returns an empty list if the routers are too old for the call, or its group or user is gone. */
+    private <T> List<T> ifListed(Supplier<List<T>> call) {
         try {
-            return new TreeSet<>(listsBans ? backEnd.bans(group).join() : List.of());
+            return listsAll ? call.get() : List.of();
         } catch (CompletionException e) {
             ErrorCode code = e.getCause() instanceof PeerLinkException refusal ? refusal.code() : ErrorCode.INTERNAL;
             if (code == ErrorCode.UPGRADE_PENDING) {
-                listsBans = false;
-                notes.accept("warning: routers before version 0.7.0 cannot list bans, so the export omits them");
+                listsAll = false;
+                notes.accept(
+                        "warning: routers before version 0.7.0 cannot list bans, blocks or the users of reactions, so the export omits them");
             } else if (code != ErrorCode.UNKNOWN_NAME) {
                 throw e;
             }
-            // With UNKNOWN_NAME, the group was deleted after the follower read it.
-            return new TreeSet<>();
+            return List.of();
         }
     }
 
@@ -164,17 +172,43 @@ public final class IssuerExport implements FollowHandler {
     }
 
     private void message(String type, String group, HistoryMessage message) {
-        describe(List.of(message.from()));
+        List<BackEnd.Reactor> reacted = message.reactions().isEmpty()
+                ? List.of()
+                : ifListed(() -> reactors.of(message, type.equals("message") && !repeatsUsers));
+        describe(Stream.of(
+                        Stream.of(message.from()),
+                        message.mentions().stream(),
+                        reacted.stream().map(BackEnd.Reactor::peer))
+                .flatMap(users -> users)
+                .distinct()
+                .toList());
         JsonObject line = line(type, group);
         line.addProperty("id", message.id().toString());
         line.addProperty("sender", message.from());
         line.addProperty("sent_at", message.sentAt().toString());
         addIfTrue(line, "imported", message.isImported());
         addIfTrue(line, "retracted", message.isRetracted());
+        message.thread().ifPresent(root -> line.addProperty("thread", group + "/" + root));
         if (!message.isRetracted()) {
             addContent(line, message);
         }
         lines.accept(line);
+        reactions(group, message, reacted);
+    }
+
+    /** Keeps the order of the message's keys. */
+    private void reactions(String group, HistoryMessage message, List<BackEnd.Reactor> reacted) {
+        message.reactions().forEach(reaction -> {
+            for (BackEnd.Reactor reactor : reacted) {
+                if (reactor.keys().contains(reaction.key())) {
+                    JsonObject line = line("reaction", group);
+                    line.addProperty("message", message.id().toString());
+                    line.addProperty("user", reactor.peer());
+                    line.addProperty("key", reaction.key());
+                    lines.accept(line);
+                }
+            }
+        });
     }
 
     private static void addContent(JsonObject line, HistoryMessage message) {
@@ -192,6 +226,11 @@ public final class IssuerExport implements FollowHandler {
             line.add("headers", headers);
         }
         message.inReplyTo().ifPresent(id -> line.addProperty("in_reply_to", id.toString()));
+        if (!message.mentions().isEmpty()) {
+            JsonArray mentions = new JsonArray();
+            message.mentions().forEach(mentions::add);
+            line.add("mentions", mentions);
+        }
         message.editedAt().ifPresent(time -> line.addProperty("edited_at", time.toString()));
         if (!message.reactions().isEmpty()) {
             JsonObject counts = new JsonObject();
@@ -208,8 +247,38 @@ public final class IssuerExport implements FollowHandler {
                 users.stream().filter(user -> !described.contains(user)).toList();
         for (int from = 0; from < missing.size(); from += LOOKUPS_IN_FLIGHT_MAX) {
             List<String> part = missing.subList(from, Math.min(missing.size(), from + LOOKUPS_IN_FLIGHT_MAX));
-            part.stream().map(this::userLine).toList().forEach(line -> lines.accept(line.join()));
+            List<CompletableFuture<List<String>>> blocks = part.stream()
+                    .map(user -> listsAll ? backEnd.blocks(user) : CompletableFuture.completedFuture(List.<String>of()))
+                    .toList();
+            List<JsonObject> userLines = writeUsers(part);
             described.addAll(part);
+            for (int i = 0; i < part.size(); i++) {
+                if (!userLines.get(i).has("outsider") && !part.get(i).equals(self)) {
+                    writeBlocks(part.get(i), ifListed(blocks.get(i)::join));
+                }
+            }
+        }
+    }
+
+    private List<JsonObject> writeUsers(List<String> users) {
+        List<JsonObject> written = users.stream().map(this::userLine).toList().stream()
+                .map(CompletableFuture::join)
+                .toList();
+        written.forEach(lines);
+        return written;
+    }
+
+    /** A blocked user gets its line here, but its own blocks only once a group names it. */
+    private void writeBlocks(String user, List<String> blocked) {
+        for (String other : blocked) {
+            if (!described.contains(other)) {
+                writeUsers(List.of(other));
+            }
+            JsonObject line = new JsonObject();
+            line.addProperty("type", "block");
+            line.addProperty("user", user);
+            line.addProperty("blocked", other);
+            lines.accept(line);
         }
     }
 

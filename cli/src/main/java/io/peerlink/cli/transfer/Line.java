@@ -17,6 +17,7 @@ sealed interface Line {
     /**
      * @param byName whether {@code user} is a peer name instead of a subject
      * @param backEnd whether the name stands for the back end that imports the file
+     * @param blocks the users that it blocks, which other lines name
      */
     record User(
             String user,
@@ -26,7 +27,8 @@ sealed interface Line {
             Optional<String> description,
             Optional<List<String>> tags,
             Optional<Boolean> listed,
-            Optional<Boolean> suspended)
+            Optional<Boolean> suspended,
+            List<String> blocks)
             implements Line {
         /** Describes a user that other lines name, but that has no line of its own. */
         static User undeclared(String subject) {
@@ -38,11 +40,32 @@ sealed interface Line {
                     Optional.empty(),
                     Optional.empty(),
                     Optional.empty(),
-                    Optional.empty());
+                    Optional.empty(),
+                    List.of());
+        }
+
+        User withBlocks(List<String> blocked) {
+            return new User(user, byName, backEnd, displayName, description, tags, listed, suspended, blocked);
+        }
+
+        /** Returns only what creates the user. */
+        User withoutFields() {
+            return new User(
+                    user,
+                    byName,
+                    backEnd,
+                    Optional.empty(),
+                    Optional.empty(),
+                    Optional.empty(),
+                    Optional.empty(),
+                    Optional.empty(),
+                    List.of());
         }
 
         boolean hasFields() {
-            return Stream.of(displayName, description, tags, listed, suspended).anyMatch(Optional::isPresent);
+            return !blocks.isEmpty()
+                    || Stream.of(displayName, description, tags, listed, suspended)
+                            .anyMatch(Optional::isPresent);
         }
 
         /** Adds the fields of another line about this user. Returns empty if the lines contradict each other. */
@@ -59,9 +82,12 @@ sealed interface Line {
                     description.or(other::description),
                     tags.or(other::tags),
                     listed.or(other::listed),
-                    suspended.or(other::suspended));
+                    suspended.or(other::suspended),
+                    blocks);
         }
     }
+
+    record Block(String user, String blocked) implements Line {}
 
     /** A line about a group. */
     sealed interface OfGroup extends Line {
@@ -76,6 +102,8 @@ sealed interface Line {
             Optional<Boolean> sharedHistory,
             Optional<Boolean> announcements,
             Optional<Boolean> isPrivate,
+            Optional<Boolean> channel,
+            Optional<Boolean> pair,
             boolean deleted)
             implements OfGroup {
         static Group undeclared(String group) {
@@ -86,7 +114,17 @@ sealed interface Line {
                     Optional.empty(),
                     Optional.empty(),
                     Optional.empty(),
+                    Optional.empty(),
+                    Optional.empty(),
                     false);
+        }
+
+        boolean isChannel() {
+            return channel.orElse(false);
+        }
+
+        boolean isPair() {
+            return pair.orElse(false);
         }
 
         /** Adds the fields of another line about this group. Returns empty if the lines contradict each other. */
@@ -102,6 +140,8 @@ sealed interface Line {
                     sharedHistory.or(other::sharedHistory),
                     announcements.or(other::announcements),
                     isPrivate.or(other::isPrivate),
+                    channel.or(other::channel),
+                    pair.or(other::pair),
                     deleted);
         }
     }
@@ -111,7 +151,8 @@ sealed interface Line {
 
     /**
      * @param content holds the body, its type and the headers; empty for a retracted message
-     * @param hasUnimportedFields whether the line has reactions or the time of an edit
+     * @param hasInvalidEditTime whether the line has an {@code edited_at} that cannot be imported
+     * @param hasReactionCounts whether the line has the field {@code reactions}, which names no users
      */
     record Message(
             String group,
@@ -120,8 +161,15 @@ sealed interface Line {
             Instant sentAt,
             Optional<Content> content,
             Optional<String> inReplyTo,
-            boolean hasUnimportedFields)
+            Optional<String> thread,
+            List<String> mentions,
+            Optional<Instant> editedAt,
+            boolean hasInvalidEditTime,
+            boolean hasReactionCounts)
             implements OfGroup {}
+
+    /** @param message the id that the file gives the message */
+    record Reaction(String group, String message, String user, String key) implements OfGroup {}
 
     record Content(ByteString body, String contentType, Map<String, String> headers) {}
 

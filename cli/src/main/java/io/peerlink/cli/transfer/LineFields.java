@@ -122,7 +122,21 @@ final class LineFields {
 
     /** Reads an identifier, which a database may have written as an integer, and pandas as a whole float. */
     Optional<String> id(String name) {
-        return find(name).map(value -> isNumber(value) ? integer(name, value.getAsString()) : text(name, value, ID));
+        return find(name).map(value -> id(name, value));
+    }
+
+    List<String> ids(String name) {
+        JsonElement value = find(name).orElseGet(JsonArray::new);
+        if (!value.isJsonArray()) {
+            throw wrongType(name, "an array of strings or integers");
+        }
+        return value.getAsJsonArray().asList().stream()
+                .map(element -> id(name, element))
+                .toList();
+    }
+
+    private static String id(String name, JsonElement value) {
+        return isNumber(value) ? integer(name, value.getAsString()) : text(name, value, ID);
     }
 
     private static boolean isNumber(JsonElement value) {

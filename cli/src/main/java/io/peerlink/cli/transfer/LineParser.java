@@ -3,6 +3,7 @@ package io.peerlink.cli.transfer;
 import static io.peerlink.text.FieldLimits.CONTENT_TYPE_LENGTH_MAX;
 import static io.peerlink.text.FieldLimits.DESCRIPTION_MAX;
 import static io.peerlink.text.FieldLimits.DISPLAY_NAME_MAX;
+import static io.peerlink.text.FieldLimits.MENTIONS_MAX;
 import static io.peerlink.text.FieldLimits.TAGS_MAX;
 import static io.peerlink.text.FieldLimits.TITLE_MAX;
 
@@ -13,6 +14,7 @@ import io.peerlink.protocol.v1.Header;
 import io.peerlink.text.BodyCharset;
 import io.peerlink.text.Durations;
 import io.peerlink.text.IssuerNames;
+import io.peerlink.text.KeyText;
 import io.peerlink.text.Times;
 import java.time.Duration;
 import java.time.Instant;
@@ -39,9 +41,11 @@ final class LineParser {
             "back_end",
             "outsider");
     private static final List<String> GROUP =
-            List.of("group", "title", "retention", "history", "announcements", "private", "deleted");
+            List.of("group", "title", "retention", "history", "announcements", "private", "channel", "pair", "deleted");
     private static final List<String> MEMBER = List.of("group", "user", "role");
     private static final List<String> BAN = List.of("group", "user");
+    private static final List<String> BLOCK = List.of("user", "blocked");
+    private static final List<String> REACTION = List.of("group", "message", "user", "key");
     private static final List<String> MESSAGE = List.of(
             "group",
             "id",
@@ -52,6 +56,8 @@ final class LineParser {
             "content_type",
             "headers",
             "in_reply_to",
+            "thread",
+            "mentions",
             "retracted",
             "imported",
             "edited_at",
@@ -74,13 +80,15 @@ final class LineParser {
             case "member" -> member(fields);
             case "ban" -> ban(fields);
             case "message" -> message(fields);
+            case "reaction" -> reaction(fields);
+            case "block" -> block(fields);
             case "gap" -> new Line.Ignored();
             case "changed", "reset" ->
                 throw new InvalidLine("a line of the type " + type
                         + " updates an earlier export; import an export that was made without --state");
             default ->
-                throw new InvalidLine(
-                        "unknown type " + InvalidLine.quote(type) + "; use user, group, member, ban or message");
+                throw new InvalidLine("unknown type " + InvalidLine.quote(type)
+                        + "; use user, block, group, member, ban, message or reaction");
         };
     }
 
@@ -109,7 +117,17 @@ final class LineParser {
                 fields.text("description").map(LineParser::description),
                 fields.texts("tags").map(LineParser::tags),
                 fields.flag("listed"),
-                fields.flag("erased").filter(erased -> erased).or(() -> fields.flag("suspended")));
+                fields.flag("erased").filter(erased -> erased).or(() -> fields.flag("suspended")),
+                List.of());
+    }
+
+    private static Line block(LineFields fields) {
+        fields.requireOnly(BLOCK);
+        Line.Block block = new Line.Block(subject(fields, "user"), subject(fields, "blocked"));
+        if (block.user().equals(block.blocked())) {
+            throw new InvalidLine("a user cannot block itself");
+        }
+        return block;
     }
 
     private static String description(String text) {
@@ -138,6 +156,8 @@ final class LineParser {
                 fields.text("history").map(LineParser::isShared),
                 fields.flag("announcements"),
                 fields.flag("private"),
+                fields.flag("channel"),
+                fields.flag("pair"),
                 fields.flag("deleted").orElse(false));
     }
 
@@ -180,24 +200,63 @@ final class LineParser {
         if (retracted && (!fields.text("text").orElse("").isEmpty() || fields.has("body_base64"))) {
             throw new InvalidLine("a retracted message cannot have a text or a body");
         }
+        Optional<Instant> editedAt = retracted ? Optional.empty() : editedAt(fields);
         return new Line.Message(
                 groupName(fields),
                 messageId(fields, "id"),
                 subject(fields, "sender"),
-                sentAt(fields),
+                time(fields, "sent_at"),
                 retracted ? Optional.empty() : Optional.of(content(fields)),
                 messageId(fields, "in_reply_to").filter(any -> !retracted),
-                fields.has("edited_at") || fields.has("reactions"));
+                messageId(fields, "thread"),
+                retracted ? List.of() : mentions(fields),
+                editedAt,
+                !retracted && editedAt.isEmpty() && fields.has("edited_at"),
+                fields.has("reactions"));
+    }
+
+    private static List<String> mentions(LineFields fields) {
+        List<String> users = fields.ids("mentions").stream()
+                .map(user -> subject("the mention", user))
+                .distinct()
+                .toList();
+        if (users.size() > MENTIONS_MAX) {
+            throw new InvalidLine("a message can mention at most " + MENTIONS_MAX + " users");
+        }
+        return users;
+    }
+
+    /** Version 0.6.0 accepted any value in this field, so an invalid one is not an error. */
+    private static Optional<Instant> editedAt(LineFields fields) {
+        try {
+            return fields.has("edited_at") ? Optional.of(time(fields, "edited_at")) : Optional.empty();
+        } catch (InvalidLine e) {
+            return Optional.empty();
+        }
+    }
+
+    private static Line reaction(LineFields fields) {
+        fields.requireOnly(REACTION);
+        String key = fields.text("key").orElseThrow(() -> LineFields.missing("key"));
+        if (!KeyText.isValid(key)) {
+            throw new InvalidLine("the key " + InvalidLine.quote(key)
+                    + " must be 1 to 64 bytes of UTF-8 without spaces or control characters, and not . or ..");
+        }
+        return new Line.Reaction(
+                groupName(fields),
+                messageId(fields, "message").orElseThrow(() -> LineFields.missing("message")),
+                subject(fields, "user"),
+                key);
     }
 
     private static Optional<String> messageId(LineFields fields, String field) {
         return fields.id(field).filter(id -> !id.isEmpty()).map(id -> label(field, id, ID_LENGTH_MAX));
     }
 
-    private static Instant sentAt(LineFields fields) {
-        String text = fields.textOrNumber("sent_at").orElseThrow(() -> LineFields.missing("sent_at"));
+    private static Instant time(LineFields fields, String field) {
+        String text = fields.textOrNumber(field).orElseThrow(() -> LineFields.missing(field));
         if (EPOCH_TIME.matcher(text).matches()) {
-            throw new InvalidLine("sent_at " + InvalidLine.quote(text)
+            throw new InvalidLine(field + " " + InvalidLine.quote(text)
                     + " is an epoch time, which does not state its unit; use RFC 3339, such as 2024-03-01T09:00:00+01:00"
                     + " (pandas: date_format=\"iso\")");
         }
@@ -205,11 +264,11 @@ final class LineParser {
         try {
             time = Times.parse(text, Optional.empty());
         } catch (IllegalArgumentException e) {
-            throw new InvalidLine("sent_at " + InvalidLine.quote(text) + " " + e.getMessage()
+            throw new InvalidLine(field + " " + InvalidLine.quote(text) + " " + e.getMessage()
                     + "; use RFC 3339, such as 2024-03-01T09:00:00+01:00");
         }
         if (time.isBefore(Instant.ofEpochMilli(1)) || time.isAfter(Instant.now().plus(Duration.ofDays(1)))) {
-            throw new InvalidLine("sent_at " + InvalidLine.quote(text)
+            throw new InvalidLine(field + " " + InvalidLine.quote(text)
                     + " must be after the start of 1970, and at most one day ahead");
         }
         return time;
@@ -271,8 +330,12 @@ final class LineParser {
         return name("the group", fields.id("group").orElseThrow(() -> LineFields.missing("group")));
     }
 
+    static boolean isName(String text) {
+        return NAME.matcher(text).matches();
+    }
+
     private static String name(String what, String text) {
-        if (!NAME.matcher(text).matches()) {
+        if (!isName(text)) {
             throw new InvalidLine(what + " " + InvalidLine.quote(text)
                     + " must have 1 to 64 characters from a-z 0-9 . _ -, and start with a letter or digit");
         }
@@ -280,7 +343,10 @@ final class LineParser {
     }
 
     private static String subject(LineFields fields, String field) {
-        String subject = fields.id(field).orElseThrow(() -> LineFields.missing(field));
+        return subject(field, fields.id(field).orElseThrow(() -> LineFields.missing(field)));
+    }
+
+    private static String subject(String field, String subject) {
         if (subject.isEmpty() || STRAY.matcher(subject).find()) {
             throw new InvalidLine(field + " " + InvalidLine.quote(subject)
                     + " is empty, or has a control character, a byte order mark or surrounding spaces");

@@ -20,8 +20,9 @@ final class Overlap {
     /**
      * @param toRetract the messages that only the file has as retracted
      * @param retractedSince the messages that were retracted on the routers after their import
+     * @param incomplete the messages that have more mentions or reactions in the file
      */
-    record Differences(List<FileMessage> toRetract, List<FileMessage> retractedSince) {}
+    record Differences(List<FileMessage> toRetract, List<FileMessage> retractedSince, List<FileMessage> incomplete) {}
 
     Overlap(Destination to, UserImport users, String group, Conflicts conflicts) {
         this.to = to;
@@ -39,6 +40,7 @@ final class Overlap {
         Timeline timeline = to.client().chat().timeline(group);
         List<FileMessage> toRetract = new ArrayList<>();
         List<FileMessage> retracted = new ArrayList<>();
+        List<FileMessage> incomplete = new ArrayList<>();
         for (int next = 0; next < messages.size() && !foreign; ) {
             long after = messages.get(next).number() - 1;
             int limit = messages.size() - next;
@@ -48,10 +50,14 @@ final class Overlap {
                 refuseTrimmed(messages.get(next));
             }
             for (int offset = 0; offset < page.size() && !foreign; offset++) {
-                compare(messages.get(next++), page.get(offset), toRetract, retracted);
+                FileMessage message = messages.get(next++);
+                compare(message, page.get(offset), toRetract, retracted);
+                if (!page.get(offset).isRetracted() && message.hasMoreThan(page.get(offset))) {
+                    incomplete.add(message);
+                }
             }
         }
-        return new Differences(toRetract, withoutThoseOfEarlierFiles(retracted));
+        return new Differences(toRetract, withoutThoseOfEarlierFiles(retracted), incomplete);
     }
 
     private void compare(

@@ -6,17 +6,16 @@ import io.peerlink.cli.error.Failure;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.Consumer;
 
 /** Collects the errors of an import by line, so that one run reports several. Thread-safe. */
 final class Problems {
     private static final int KEPT_MAX = 20;
 
-    private final Consumer<String> notes;
+    private final Progress progress;
     private final SortedMap<Long, Failure> byLine = new TreeMap<>();
 
-    Problems(Consumer<String> notes) {
-        this.notes = notes;
+    Problems(Progress progress) {
+        this.progress = progress;
     }
 
     void invalid(long line, String cause) {
@@ -46,7 +45,7 @@ final class Problems {
             return;
         }
         if (byLine.size() > 1) {
-            byLine.forEach((line, failure) -> notes.accept("line " + line + ": " + failure.message()));
+            byLine.forEach((line, failure) -> progress.note(progress.place(line) + ": " + failure.message()));
         }
         Failure first = Objects.requireNonNull(byLine.get(byLine.firstKey()));
         String others =
@@ -54,7 +53,7 @@ final class Problems {
         throw new CliException(
                 first.exitCode(),
                 first.code(),
-                "line " + byLine.firstKey() + ": " + first.message() + others,
+                progress.place(byLine.firstKey()) + ": " + first.message() + others,
                 first.hint());
     }
 }

@@ -4,14 +4,17 @@ import io.peerlink.client.MessageId;
 import io.peerlink.client.PeerLinkException;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.ArrayList;
 import java.util.Collection;
-import java.util.List;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -24,7 +27,10 @@ final class Room {
     private static final int MEMBER = 1;
     private static final int ID = 2;
     private static final int REPLY = 3;
-    private static final int MESSAGE = 4;
+    private static final int REACTION = 4;
+    private static final int MESSAGE = 5;
+    /** Separates the parts of an item. No id, name or key has a control character. */
+    private static final String TAB = "\t";
     /** Bounds the memory of one group. It is five times the routers' default limit. */
     private static final int MEMBERS_MAX = 100_000;
 
@@ -35,7 +41,16 @@ final class Room {
     private final SortedMap<String, Numbered<Line.Member>> members = new TreeMap<>();
     private final MessageNumbers numbers =
             new MessageNumbers(Runtime.getRuntime().maxMemory() / 4);
-    private final List<Numbered<String>> lostReplies = new ArrayList<>();
+    private final RoomThreads threads =
+            new RoomThreads(numbers, Runtime.getRuntime().maxMemory() / 16);
+    private final RoomReactions reactions =
+            new RoomReactions(Runtime.getRuntime().maxMemory() / 4);
+    /** Each warning by its text, with the first line that it concerns. */
+    private final Map<String, Long> warnings = new LinkedHashMap<>();
+    /** The members and senders of a room for two. */
+    private final Set<String> pairUsers = new HashSet<>();
+
+    private final Predicate<String> isBackEnd;
     private Numbered<Line.Group> settings;
     private boolean declared;
     private @Nullable Numbered<String> spelling;
@@ -50,18 +65,28 @@ final class Room {
             long time = ChronoUnit.MICROS.between(Instant.EPOCH, message.sentAt());
             spool.add(
                     new Spool.Key(name, ID, time, number),
-                    line.group() + " " + message.id().orElse(""));
+                    String.join(
+                            TAB,
+                            line.group(),
+                            message.sender(),
+                            message.id().orElse(""),
+                            message.thread().orElse("")));
             message.inReplyTo().ifPresent(id -> spool.add(new Spool.Key(name, REPLY, 0, number), id));
             spool.add(new Spool.Key(name, MESSAGE, time, number), text);
+        } else if (line instanceof Line.Reaction reaction) {
+            spool.add(
+                    new Spool.Key(name, REACTION, 0, number),
+                    String.join(TAB, line.group(), reaction.message(), reaction.key(), reaction.user()));
         } else {
             spool.add(new Spool.Key(name, line instanceof Line.Member ? MEMBER : SETTINGS, 0, number), text);
         }
     }
 
     /** Reads the next group up to its messages, and reports the lines that contradict each other. */
-    Room(Spool.Cursor items, Problems problems) {
+    Room(Spool.Cursor items, Problems problems, Predicate<String> isBackEnd) {
         Spool.Key first = items.peek().orElseThrow();
         this.items = items;
+        this.isBackEnd = isBackEnd;
         this.name = first.name();
         this.settings = new Numbered<>(first.line(), Line.Group.undeclared(name));
         while (items.isAt(name) && !items.isAt(name, MESSAGE)) {
@@ -72,26 +97,59 @@ final class Room {
                 problems.invalid(item.key().line(), String.valueOf(e.getMessage()));
             }
         }
+        Line.Group group = settings.value();
+        if (group.isChannel() && (group.isPair() || !group.sharedHistory().orElse(true))) {
+            problems.invalid(settings.line(), "a channel always shares its history, and cannot be a room for two");
+        }
     }
 
     private void read(Spool.Key key, String value) {
         switch (key.kind()) {
             case SETTINGS -> declare(key.line(), (Line.Group) LineParser.parse(value));
             case MEMBER -> addMember(key.line(), (Line.Member) LineParser.parse(value));
-            case ID -> {
-                int space = value.indexOf(' ');
-                messages++;
-                lastSentAtMs = key.time() / 1_000;
-                requireSameSpelling(key.line(), value.substring(0, space));
-                if (space + 1 < value.length()) {
-                    numbers.put(value.substring(space + 1), messages);
-                }
-            }
+            case ID -> addMessage(key, value.split(TAB, -1));
+            case REACTION -> addReaction(key.line(), value.split(TAB, -1));
             default -> {
-                if (target(value).isEmpty() && lostReplies.isEmpty()) {
-                    lostReplies.add(new Numbered<>(key.line(), value));
+                if (target(value).isEmpty()) {
+                    warnings.putIfAbsent(
+                            "in_reply_to is dropped where the group has no message with that id", key.line());
                 }
             }
+        }
+    }
+
+    private void addMessage(Spool.Key key, String[] parts) {
+        messages++;
+        lastSentAtMs = key.time() / 1_000;
+        requireSameSpelling(key.line(), parts[0]);
+        if (!parts[2].isEmpty()) {
+            numbers.put(parts[2], messages);
+        }
+        if (!parts[3].isEmpty() && !threads.add(messages, parts[3])) {
+            warnings.putIfAbsent(
+                    "the first reply becomes the root of a thread whose root is missing or later", key.line());
+        }
+        requirePlace(parts[1]);
+    }
+
+    private void addReaction(long line, String[] parts) {
+        requireSameSpelling(line, parts[0]);
+        numbers.get(parts[1])
+                .ifPresentOrElse(
+                        message -> reactions.add(message, parts[2], parts[3]),
+                        () -> warnings.putIfAbsent(
+                                "a reaction is dropped where the group has no message with that id", line));
+    }
+
+    /** Reports only the first user that a room for two cannot take. */
+    private void requirePlace(String user) {
+        if (settings.value().isPair()
+                && !isBackEnd.test(user)
+                && pairUsers.size() <= 2
+                && pairUsers.add(user)
+                && pairUsers.size() > 2) {
+            throw new InvalidLine(InvalidLine.quote(user) + " is the third user of " + name
+                    + ", which is a room for two; if one of them is your back end, give it a user line with back_end");
         }
     }
 
@@ -121,6 +179,9 @@ final class Room {
                     + (earlier.value().banned() == member.banned()
                             ? " gives this member another role"
                             : " contradicts this line, because a member cannot be banned"));
+        }
+        if (!member.banned()) {
+            requirePlace(member.user());
         }
     }
 
@@ -157,9 +218,13 @@ final class Room {
         return lastSentAtMs;
     }
 
-    /** Returns the first reference to a message that the file lacks. */
-    Optional<Numbered<String>> firstLostReply() {
-        return lostReplies.stream().findFirst();
+    /** Returns what the import drops or changes in this group, each with the first line that it concerns. */
+    Map<String, Long> warnings() {
+        reactions
+                .firstOverLimit()
+                .ifPresent(message -> warnings.putIfAbsent(
+                        "a message keeps only its first 20 reaction keys and 5,000 reactions", settings.line()));
+        return warnings;
     }
 
     /** Resolves the id of a message in the file. The id of a message in another conversation, as an export can have it, stays. */
@@ -185,8 +250,14 @@ final class Room {
         }
         Spool.Item item = items.next();
         Line.Message message = (Line.Message) LineParser.parse(item.value());
+        taken++;
         return Optional.of(new FileMessage(
-                item.key().line(), ++taken, message, message.inReplyTo().flatMap(this::target)));
+                item.key().line(),
+                taken,
+                message,
+                message.inReplyTo().flatMap(this::target),
+                threads.rootOf(taken),
+                message.content().isPresent() ? reactions.of(taken) : Map.of()));
     }
 
     void skipMessages() {

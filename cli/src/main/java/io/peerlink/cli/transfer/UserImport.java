@@ -19,6 +19,7 @@ import java.util.stream.Stream;
 /** Creates and updates the users of a file, and resolves their names for the later phases. Thread-safe. */
 final class UserImport {
     private static final int CACHED_MAX = 10_000;
+    private static final int BLOCKS_PER_CALL = 1_000;
 
     private final Destination to;
     private final BackEnd backEnd;
@@ -124,8 +125,21 @@ final class UserImport {
                     "the name of " + subject + " belongs to another peer, group or issuer",
                     "ask an operator to run peerlink admin assign, or to set derive-names = always");
         }
+        name.ifPresent(any -> block(user, merge));
         name.filter(any -> user.hasFields()).ifPresent(peer -> to.marks().add(merge.mark(Marks.of(peer))));
         to.warnings().addKept(line.line(), subject, merge);
+    }
+
+    /** The whole list counts as one value, so a repeat does not undo what the user has changed since. */
+    private void block(Line.User user, FieldMerge merge) {
+        Optional<List<String>> wanted = Optional.of(user.blocks()).filter(blocks -> !blocks.isEmpty());
+        List<String> blocked = merge.toApply(Field.BLOCKS, wanted, wanted).orElse(List.of());
+        for (int from = 0; from < blocked.size(); from += BLOCKS_PER_CALL) {
+            List<String> part = blocked.subList(from, Math.min(blocked.size(), from + BLOCKS_PER_CALL)).stream()
+                    .map(this::sender)
+                    .toList();
+            to.tasks().call(() -> backEnd.importBlocks(user.user(), part));
+        }
     }
 
     private static Optional<ProfileUpdate> profileUpdate(Line.User user, Profile current, FieldMerge merge) {

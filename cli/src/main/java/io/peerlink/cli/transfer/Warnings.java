@@ -15,7 +15,7 @@ final class Warnings {
 
     synchronized void add(long line, String text) {
         if (++count <= SHOWN_MAX) {
-            progress.note("warning: line " + line + ": " + text);
+            progress.note("warning: " + progress.place(line) + ": " + text);
         }
     }
 

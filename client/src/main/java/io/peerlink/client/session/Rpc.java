@@ -69,6 +69,12 @@ public final class Rpc<Q, R> {
             change(BackEndsGrpc.getImportMessagesMethod());
     public static final Rpc<ListBansRequest, ListBansResponse> LIST_BANS =
             read(BackEndsGrpc.getListBansMethod());
+    public static final Rpc<ListReactorsRequest, ListReactorsResponse> LIST_REACTORS =
+            read(BackEndsGrpc.getListReactorsMethod());
+    public static final Rpc<ImportBlocksRequest, ImportBlocksResponse> IMPORT_BLOCKS =
+            change(BackEndsGrpc.getImportBlocksMethod());
+    public static final Rpc<ListUserBlocksRequest, ListUserBlocksResponse> LIST_USER_BLOCKS =
+            read(BackEndsGrpc.getListUserBlocksMethod());
     public static final Rpc<PutImportMarksRequest, PutImportMarksResponse> PUT_IMPORT_MARKS =
             change(BackEndsGrpc.getPutImportMarksMethod());
     public static final Rpc<GetImportMarksRequest, GetImportMarksResponse> GET_IMPORT_MARKS =

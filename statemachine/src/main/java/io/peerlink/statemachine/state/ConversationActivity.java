@@ -15,6 +15,7 @@ final class ConversationActivity {
     private long streakAfter;
     private long firstPosition;
     private long secondPosition;
+    private boolean endsImported;
     private boolean hasNewMessages;
     private boolean listedByMembers;
 
@@ -24,6 +25,7 @@ final class ConversationActivity {
         this.activeIndex = stored.getActiveIndex();
         this.lastSender = stored.getLastSender();
         this.streakAfter = stored.getStreakAfter();
+        this.endsImported = stored.getEndsImported();
         this.firstPosition = stored.getFirstListPosition();
         this.secondPosition = stored.getSecondListPosition();
     }
@@ -36,10 +38,22 @@ final class ConversationActivity {
     void appended(String sender, long firstSequence, long clockMs) {
         hasNewMessages = true;
         activeAtMs = clockMs;
+        endsImported = false;
         if (!sender.equals(lastSender)) {
             lastSender = sender;
             streakAfter = firstSequence - 1;
         }
+    }
+
+    /** Dates the conversation by the original time of its last message, which was imported. */
+    void backdate(long sentAtMs) {
+        activeAtMs = Math.min(activeAtMs, sentAtMs);
+        endsImported = true;
+    }
+
+    /** Returns the original time of the last message if that was imported, and otherwise 0. */
+    long importedAtMs() {
+        return endsImported ? activeAtMs : 0;
     }
 
     void listedByMembers() {
@@ -101,6 +115,7 @@ final class ConversationActivity {
                 .setActiveIndex(activeIndex)
                 .setLastSender(lastSender)
                 .setStreakAfter(streakAfter)
+                .setEndsImported(endsImported)
                 .setFirstListPosition(firstPosition)
                 .setSecondListPosition(secondPosition);
     }

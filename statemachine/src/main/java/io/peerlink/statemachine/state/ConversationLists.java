@@ -74,7 +74,12 @@ public final class ConversationLists {
         return position != 0 && clockMs - (position >> POSITION_BITS) < BUCKET_MS_MIN;
     }
 
-    /** Adds a conversation whose last message predates the lists, and returns its position. */
+    /** Returns true if a conversation that was last active at this time would be listed behind the owner's newest bucket. */
+    static boolean isOld(OpenInbox owner, long activeAtMs) {
+        return owner.listPosition() == 0 || positionAt(activeAtMs) < owner.listPosition();
+    }
+
+    /** Adds a conversation whose last message predates the lists or was imported, and returns its position. */
     static long insertOld(Transaction transaction, String peer, String conversation, long activeAtMs) {
         return insert(transaction, peer, conversation, positionAt(activeAtMs));
     }

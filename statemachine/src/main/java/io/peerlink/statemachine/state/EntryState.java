@@ -99,7 +99,7 @@ public final class EntryState {
         this.replies = new Replies(transaction, taskQueue, clockMs);
         this.sessions = new Sessions(transaction, taskQueue, memory.sharedInboxes());
         this.feed = new Feed(transaction, entry, messages);
-        this.groups = new Groups(transaction, entry, memory.members(), inboxes, feed, taskQueue, clockMs);
+        this.groups = new Groups(transaction, entry, memory.members(), inboxes, messages, feed, taskQueue, clockMs);
         this.tokens = new Tokens(transaction, clockMs);
         this.webhooks = new Webhooks(transaction, entry.position().index());
         this.peers = new Peers(transaction, entry, tokens, webhooks, clockMs);

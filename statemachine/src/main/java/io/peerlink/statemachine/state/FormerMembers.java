@@ -52,6 +52,11 @@ public final class FormerMembers {
         add(transaction, group, sender, messages, true, true);
     }
 
+    /** Records an imported mention, so that the erasure of the peer finds it. */
+    public static void addMentioned(Transaction transaction, String group, String peer, Interval messages) {
+        add(transaction, group, peer, messages, false, true);
+    }
+
     private static void add(
             Transaction transaction,
             String group,

@@ -22,6 +22,7 @@ import io.peerlink.statemachine.store.Rows;
 import io.peerlink.statemachine.store.Table;
 import io.peerlink.statemachine.store.Transaction;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -41,6 +42,7 @@ public final class Groups {
     private final EntryState.Entry entry;
     private final MemberCache cache;
     private final Inboxes inboxes;
+    private final Messages messages;
     private final Feed feed;
     private final TaskQueue taskQueue;
     private final long clockMs;
@@ -53,6 +55,7 @@ public final class Groups {
             EntryState.Entry entry,
             MemberCache cache,
             Inboxes inboxes,
+            Messages messages,
             Feed feed,
             TaskQueue taskQueue,
             long clockMs) {
@@ -60,6 +63,7 @@ public final class Groups {
         this.entry = entry;
         this.cache = cache;
         this.inboxes = inboxes;
+        this.messages = messages;
         this.feed = feed;
         this.taskQueue = taskQueue;
         this.clockMs = clockMs;
@@ -173,7 +177,7 @@ public final class Groups {
                 .setAfterInboxSequence(inboxes.of(peer).head())
                 .build();
         if (isListed(group)) {
-            member = managed.joined(group, peer, member);
+            member = managed.joined(group, peer, member, messages.of(group).importedAtMs());
         } else {
             transaction.put(Tables.MEMBERSHIPS, KeyCodec.names(peer, group), Empty.getDefaultInstance());
             cache.changed(peer, 1);
@@ -187,9 +191,15 @@ public final class Groups {
         changed(group, record.clearImporting());
     }
 
-    /** Records that a group which has never had a member imports messages. The first member ends that. */
-    public void startImport(String group) {
-        store(group, existing(group).setImporting(true));
+    /**
+     * Records that a group which has never had a member imports messages. The first member ends that.
+     *
+     * @param users the senders, which take the places of a room for two
+     */
+    public void startImport(String group, Collection<String> users) {
+        GroupRecord.Builder record = existing(group).setImporting(true);
+        users.forEach(user -> Pairs.admit(record, user));
+        store(group, record);
     }
 
     public void setRole(String group, String peer, MemberRecord member, Role role) {

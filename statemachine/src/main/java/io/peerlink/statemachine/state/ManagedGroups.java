@@ -39,12 +39,20 @@ public final class ManagedGroups {
         transaction.delete(Tables.MANAGED_GROUPS, KeyCodec.names(issuer, group));
     }
 
-    /** Returns the membership with its position in the peer's list. */
-    MemberRecord joined(String group, String peer, MemberRecord member) {
+    /**
+     * Returns the membership with its position in the peer's list.
+     *
+     * @param importedAtMs the original time of the group's last message if that was imported; otherwise 0
+     */
+    MemberRecord joined(String group, String peer, MemberRecord member, long importedAtMs) {
         transaction.put(Tables.MANAGED_MEMBERSHIPS, KeyCodec.names(peer, group), Empty.getDefaultInstance());
         count(peer, 1);
+        OpenInbox owner = inboxes.of(peer);
         return member.toBuilder()
-                .setListPosition(moveToFront(inboxes.of(peer), group, 0))
+                .setListPosition(
+                        importedAtMs != 0 && ConversationLists.isOld(owner, importedAtMs)
+                                ? ConversationLists.insertOld(transaction, peer, group, importedAtMs)
+                                : moveToFront(owner, group, 0))
                 .setSinceIndex(index)
                 .build();
     }

@@ -167,6 +167,11 @@ public final class OpenConversation {
         activity.listedByMembers();
     }
 
+    /** Returns the original time of the last message if that was imported, and otherwise 0. */
+    long importedAtMs() {
+        return activity.importedAtMs();
+    }
+
     /** Declares that the messages are jobs, whose expiry the queue schedules. */
     public void holdsJobs() {
         holdsJobs = true;
@@ -245,17 +250,24 @@ public final class OpenConversation {
         return first;
     }
 
+    /** @param labels the default instance if the message has none */
+    public record Imported(BackEndCommand.Imported message, LabelRecord labels) {}
+
     /** Writes imported messages as one run. They have no recipients, so the run needs no task for their expiry. */
-    public void appendImported(Transaction transaction, TaskQueue taskQueue, List<BackEndCommand.Imported> messages) {
+    public void appendImported(Transaction transaction, TaskQueue taskQueue, List<Imported> messages) {
         seal(transaction, taskQueue);
         MessageRun.Builder imported = MessageRun.newBuilder()
                 .setSentAtMs(clockMs)
                 .setTerm(entry.position().term())
                 .setIndex(entry.position().index());
         long first = lastSequence + 1;
-        for (BackEndCommand.Imported message : messages) {
+        for (Imported each : messages) {
+            BackEndCommand.Imported message = each.message();
             activity.appended(message.getSender(), ++lastSequence, clockMs);
-            imported.addSpansBuilder()
+            if (entry.reached(Formats.VERSION_0_7)) {
+                activity.backdate(message.getSentAtMs());
+            }
+            StoredSpan.Builder added = imported.addSpansBuilder()
                     .setSender(senderIndex(imported, message.getSender()))
                     .setExpiresAtMs(Math.max(clockMs, message.getSentAtMs()))
                     .setImportedSentAtMs(message.getSentAtMs())
@@ -263,7 +275,11 @@ public final class OpenConversation {
                     .setRetracted(message.getRetracted())
                     .setContentType(message.getContentType())
                     .setMetadata(message.getMetadata())
+                    .setEditedAtMs(message.getEditedAtMs())
                     .addBodies(message.getBody());
+            if (each.labels().getSerializedSize() > 0) {
+                added.setLabels(each.labels());
+            }
         }
         transaction.put(Tables.MESSAGES, KeyCodec.numbered(conversation, first), imported.build());
         forgetSenders();

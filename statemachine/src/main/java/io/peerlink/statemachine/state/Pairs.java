@@ -5,7 +5,7 @@ import java.util.Optional;
 
 /** The rules of rooms for two. Stateless. */
 public final class Pairs {
-    private static final int USERS_MAX = 2;
+    public static final int USERS_MAX = 2;
 
     private Pairs() {}
 

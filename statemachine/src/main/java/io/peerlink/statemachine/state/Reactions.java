@@ -1,6 +1,7 @@
 package io.peerlink.statemachine.state;
 
 import com.google.protobuf.Empty;
+import io.peerlink.log.v1.BackEndCommand;
 import io.peerlink.state.v1.ChangedMessageRecord;
 import io.peerlink.state.v1.ReactionCount;
 import io.peerlink.state.v1.ReactionRecord;
@@ -71,6 +72,30 @@ public final class Reactions {
         store(peer, after);
         storeCounts(recounted(counts, own, after));
         return true;
+    }
+
+    /** Stores the reactions of a message that has just been imported. It merges equivalent spellings, and skips the peers that fail the test. */
+    public void addImported(List<BackEndCommand.ImportedReaction> reactions, Predicate<String> mayReact) {
+        Map<String, ReactionCount.Builder> counts = new TreeMap<>();
+        List<ReactionCount.Builder> ordered = new ArrayList<>();
+        Map<String, List<String>> keysByPeer = new TreeMap<>();
+        for (BackEndCommand.ImportedReaction reaction : reactions) {
+            ReactionCount.Builder count = counts.computeIfAbsent(ReactionKey.fold(reaction.getKey()), any -> {
+                ordered.add(ReactionCount.newBuilder().setKey(reaction.getKey()).setAddedAtMs(state.clockMs()));
+                return ordered.get(ordered.size() - 1);
+            });
+            reaction.getPeersList().stream().filter(mayReact).forEach(peer -> {
+                List<String> own = keysByPeer.computeIfAbsent(peer, any -> new ArrayList<>());
+                if (!own.contains(count.getKey())) {
+                    own.add(count.getKey());
+                    count.setCount(count.getCount() + 1);
+                }
+            });
+        }
+        if (!keysByPeer.isEmpty()) {
+            keysByPeer.forEach(this::store);
+            storeCounts(ordered.stream().map(ReactionCount.Builder::build).toList());
+        }
     }
 
     public void remove(String peer, Predicate<String> keys) {

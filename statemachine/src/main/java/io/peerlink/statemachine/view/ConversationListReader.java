@@ -153,7 +153,9 @@ final class ConversationListReader {
         ConversationRecord record = record(name);
         return new Entry(
                 name,
-                Math.max(member.getSinceMs(), record.getActiveAtMs()),
+                record.getEndsImported()
+                        ? record.getActiveAtMs()
+                        : Math.max(member.getSinceMs(), record.getActiveAtMs()),
                 member.getListPosition(),
                 member,
                 Math.max(member.getSinceIndex(), record.getActiveIndex()),

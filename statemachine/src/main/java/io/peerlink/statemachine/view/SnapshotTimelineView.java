@@ -11,6 +11,7 @@ import io.peerlink.statemachine.TimelineView.Revision;
 import io.peerlink.statemachine.TimelineView.Selection;
 import io.peerlink.statemachine.state.GroupVisibility;
 import io.peerlink.statemachine.state.Interval;
+import io.peerlink.statemachine.state.Reactions;
 import io.peerlink.statemachine.state.Tables;
 import io.peerlink.statemachine.store.KeyCodec;
 import io.peerlink.statemachine.store.ReadSnapshot;
@@ -97,6 +98,22 @@ final class SnapshotTimelineView implements TimelineView {
         try (ReadSnapshot rows = store.snapshot()) {
             return peers.stream()
                     .filter(peer -> GroupVisibility.canRead(rows, conversation, peer, first, last))
+                    .toList();
+        }
+    }
+
+    @Override
+    public List<Reactor> reactors(String conversation, long sequence, String afterPeer, int entriesMax) {
+        byte[] prefix = KeyCodec.prefix(conversation);
+        byte[] from = KeyCodec.after(KeyCodec.append(KeyCodec.numbered(conversation, sequence), afterPeer));
+        try (ReadSnapshot rows = store.snapshot()) {
+            return rows.page(Tables.REACTORS, from, KeyCodec.endOf(prefix), entriesMax).stream()
+                    .map(row -> {
+                        long message = KeyCodec.number(row.key(), prefix.length);
+                        String peer = KeyCodec.nameAt(row.key(), prefix.length + Long.BYTES);
+                        return new Reactor(
+                                message, peer, List.copyOf(Reactions.keysOf(rows, peer, conversation, message)));
+                    })
                     .toList();
         }
     }

@@ -203,13 +203,7 @@ final class ImportExportIT {
 
                 await().untilAsserted(() -> assertThat(column(
                                 String.join("\n", follower.output()), "type", "name", "group", "retracted", "erased"))
-                        .containsExactly(
-                                "user ann",
-                                "changed one true",
-                                "user bob true",
-                                "reset two",
-                                "user bob true",
-                                "message two true"));
+                        .containsExactly("user ann", "changed one true", "user bob true", "changed two true"));
                 follower.signal("TERM");
                 assertThat(follower.end()).isZero();
             }

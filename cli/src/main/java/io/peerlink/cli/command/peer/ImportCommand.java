@@ -10,19 +10,30 @@ import io.peerlink.cli.output.Table;
 import io.peerlink.cli.transfer.ImportFile;
 import io.peerlink.cli.transfer.Importer;
 import io.peerlink.cli.transfer.Progress;
+import io.peerlink.cli.transfer.SlackExport;
 import io.peerlink.client.BackEnd;
 import io.peerlink.client.PeerLinkClient;
+import io.peerlink.client.home.FileReplacement;
 import io.peerlink.text.Durations;
 import java.io.FileInputStream;
 import java.io.FileNotFoundException;
+import java.io.IOException;
 import java.io.InputStream;
+import java.io.PrintStream;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -32,7 +43,7 @@ import picocli.CommandLine.Spec;
 /** {@code peerlink import}. */
 @Command(
         name = "import",
-        header = "Import the users, groups and message history of an issuer from JSON lines.",
+        header = "Import the users, groups and message history of an issuer from JSON lines or from Slack.",
         description = {
             "Run it as the issuer's back end. It validates the whole file before it changes anything, and resumes when it is repeated.",
             "The lines can be in any order, and peerlink export --issuer writes the same format:%n",
@@ -60,7 +71,18 @@ public final class ImportCommand implements Callable<Integer> {
                     "validate the file and change nothing; with a credential, also check the routers' limits and existing groups")
     private boolean check;
 
-    @Parameters(paramLabel = "FILE", description = "plain or gzip; - reads standard input")
+    @Option(
+            names = "--ids",
+            paramLabel = "FILE",
+            description = "write each message's old and new id to this file, as JSON lines")
+    private @Nullable Path ids;
+
+    @ArgGroup(exclusive = false, heading = "From Slack:%n")
+    private @Nullable SlackOptions slack;
+
+    @Parameters(
+            paramLabel = "FILE",
+            description = "plain or gzip; - reads standard input. With --from slack, the export's ZIP file or folder")
     private String fileName = "";
 
     @Override
@@ -69,16 +91,18 @@ public final class ImportCommand implements Callable<Integer> {
         CommonOptions options = CommonOptions.of(command);
         Progress progress =
                 new Progress(System.err::println, Duration.ofSeconds(StandardStreams.stderrIsTerminal() ? 2 : 10));
-        try (InputStream input = open();
+        try (InputStream input = slack == null ? open() : InputStream.nullInputStream();
+                SlackExport export = slack == null ? null : slack.open(Path.of(fileName));
                 ImportFile file = new ImportFile(progress)) {
+            Runnable read = () -> read(file, input, export);
             if (check && options.idOrEmpty().isEmpty() && Secrets.peerToken().isEmpty()) {
-                file.read(input);
+                read.run();
                 progress.note(
                         "note: without --id or PEERLINK_TOKEN, the routers' retention and limits are not checked");
                 print(options.printer(), file.counts(), 0);
                 return ExitCode.OK.number();
             }
-            return PeerTask.run(command, task -> run(task, input, file, progress));
+            return PeerTask.run(command, task -> run(task, read, file, progress));
         } catch (UncheckedIOException e) {
             throw new CliException(
                     ExitCode.FAILED,
@@ -97,23 +121,63 @@ public final class ImportCommand implements Callable<Integer> {
         }
     }
 
-    private void run(PeerTask task, InputStream input, ImportFile file, Progress progress) throws InterruptedException {
+    private void read(ImportFile file, InputStream input, @Nullable SlackExport export) {
+        if (export == null) {
+            file.read(input);
+        } else {
+            file.read(export);
+        }
+        if (ids != null) {
+            writeIds(file, ids);
+        }
+    }
+
+    /** The ids follow from the file alone. Writing them first finds an unusable path before anything changes. */
+    private void writeIds(ImportFile file, Path path) {
+        try {
+            if (Files.exists(path) && Files.exists(Path.of(fileName)) && Files.isSameFile(path, Path.of(fileName))) {
+                throw new IOException("it is the file to import");
+            }
+            if (Files.exists(path) && !Files.isRegularFile(path, LinkOption.NOFOLLOW_LINKS)) {
+                throw new IOException("it is not a regular file");
+            }
+            FileReplacement.replace(path, stream -> {
+                PrintStream out = new PrintStream(stream, false, StandardCharsets.UTF_8);
+                file.writeIds(line -> out.print(Printer.line(line) + "\n"));
+                if (out.checkError()) {
+                    throw new IOException("the disk may be full");
+                }
+            });
+        } catch (IOException e) {
+            String cause = e instanceof NoSuchFileException || e instanceof AccessDeniedException
+                    ? "the folder does not exist or is not writable"
+                    : String.valueOf(e.getMessage());
+            throw new CliException(
+                    ExitCode.USAGE,
+                    "USAGE",
+                    "cannot write " + path + ": " + cause,
+                    "give --ids another file; nothing was changed");
+        }
+    }
+
+    private void run(PeerTask task, Runnable read, ImportFile file, Progress progress) throws InterruptedException {
         PeerLinkClient client = task.client();
         BackEnd.Retention retention = task.await(client.backEnd(issuer).retention());
         progress.note("retention: the routers delete a message " + Durations.format(retention.byDefault())
                 + " after its import (retention.history), unless its group has its own retention of up to "
                 + Durations.format(retention.max()));
-        file.read(input);
+        read.run();
         file.requireWithin(client.attachment().orElseThrow().limits().bodyBytesMax(), retention.max());
         ImportFile.Counts counts = file.counts();
         progress.note(String.format(
                 Locale.ROOT,
-                "the file is valid: %,d users (%,d without a line of their own), %,d groups (%,d with their own retention), %,d messages",
+                "the file is valid: %,d users (%,d without a line of their own), %,d groups (%,d with their own retention), %,d messages%s",
                 counts.users(),
                 counts.undeclaredUsers(),
                 counts.groups(),
                 counts.groupsWithOwnRetention(),
-                counts.messages()));
+                counts.messages(),
+                counts.reactions() == 0 ? "" : String.format(Locale.ROOT, ", %,d reactions", counts.reactions())));
         if (check) {
             Importer.check(client, issuer, file, progress);
         }

@@ -383,6 +383,9 @@ public final class LocalApi implements ClientApi, BackupApi {
                 Operations.LIST_MANAGED_GROUPS,
                 (caller, view, request) -> groups.list(IssuerCaller.of(caller), view, request));
         query(Operations.LIST_BANS, (caller, view, request) -> groups.bans(IssuerCaller.of(caller), view, request));
+        query(
+                Operations.LIST_REACTORS,
+                (caller, view, request) -> groups.reactors(IssuerCaller.of(caller), view, request));
         audited(admin, Operations.PUT_ANY_GROUP, (name, request) -> groups.put(IssuerCaller.OPERATOR, request));
         inspect(
                 Operations.LIST_ANY_MANAGED_GROUPS,
@@ -402,6 +405,8 @@ public final class LocalApi implements ClientApi, BackupApi {
         peer(Operations.IMPORT_MESSAGES, (caller, request, call) -> imports.importMessages(caller, request));
         peer(Operations.PUT_IMPORT_MARKS, (caller, request, call) -> imports.putMarks(caller, request));
         query(Operations.GET_IMPORT_MARKS, imports::getMarks);
+        peer(Operations.IMPORT_BLOCKS, (caller, request, call) -> imports.importBlocks(caller, request));
+        query(Operations.LIST_USER_BLOCKS, imports::listBlocks);
     }
 
     private void bindWebhooks(AdminHandler admin, WebhookHandler webhooks) {

@@ -107,6 +107,12 @@ public final class Operations {
             TABLE.add(BackEndsGrpc.getImportMessagesMethod());
     public static final Operation<ListBansRequest, ListBansResponse> LIST_BANS =
             TABLE.add(BackEndsGrpc.getListBansMethod());
+    public static final Operation<ListReactorsRequest, ListReactorsResponse> LIST_REACTORS =
+            TABLE.add(BackEndsGrpc.getListReactorsMethod());
+    public static final Operation<ImportBlocksRequest, ImportBlocksResponse> IMPORT_BLOCKS =
+            TABLE.add(BackEndsGrpc.getImportBlocksMethod());
+    public static final Operation<ListUserBlocksRequest, ListUserBlocksResponse> LIST_USER_BLOCKS =
+            TABLE.add(BackEndsGrpc.getListUserBlocksMethod());
     public static final Operation<PutImportMarksRequest, PutImportMarksResponse> PUT_IMPORT_MARKS =
             TABLE.add(BackEndsGrpc.getPutImportMarksMethod());
     public static final Operation<GetImportMarksRequest, GetImportMarksResponse> GET_IMPORT_MARKS =

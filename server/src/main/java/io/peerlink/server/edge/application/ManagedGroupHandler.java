@@ -12,6 +12,8 @@ import io.peerlink.protocol.v1.ListManagedGroupsRequest;
 import io.peerlink.protocol.v1.ListManagedGroupsResponse;
 import io.peerlink.protocol.v1.ListMembersRequest;
 import io.peerlink.protocol.v1.ListMembersResponse;
+import io.peerlink.protocol.v1.ListReactorsRequest;
+import io.peerlink.protocol.v1.ListReactorsResponse;
 import io.peerlink.protocol.v1.PutGroupRequest;
 import io.peerlink.protocol.v1.PutGroupResponse;
 import io.peerlink.protocol.v1.SkippedPeer;
@@ -34,6 +36,7 @@ import io.peerlink.statemachine.MessageRetention;
 import io.peerlink.statemachine.Outcome;
 import io.peerlink.statemachine.Rejection;
 import io.peerlink.statemachine.StateView;
+import io.peerlink.statemachine.TimelineView;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -140,11 +143,7 @@ public final class ManagedGroupHandler {
     }
 
     public ListBansResponse bans(IssuerCaller caller, StateView view, ListBansRequest request) {
-        Issuer issuer = caller.ownIssuer(config, view, request.getIssuer());
-        GroupView.Group group = find(view, caller.name(), Names.require(request.getGroup()));
-        if (!group.managedBy().equals(issuer.name())) {
-            throw new RouterException(ErrorMapper.error(Rejection.NOT_MANAGED));
-        }
+        GroupView.Group group = findOwn(caller, view, request.getIssuer(), request.getGroup());
         String after = request.getAfterPeer().isEmpty() ? "" : Names.require(request.getAfterPeer());
         int size = Pages.size(request.getPageSize());
         List<String> peers = view.groups().bans(group.name(), after, size + 1);
@@ -152,6 +151,33 @@ public final class ManagedGroupHandler {
                 .addAllPeers(peers.subList(0, Math.min(size, peers.size())))
                 .setMore(peers.size() > size)
                 .build();
+    }
+
+    public ListReactorsResponse reactors(IssuerCaller caller, StateView view, ListReactorsRequest request) {
+        GroupView.Group group = findOwn(caller, view, request.getIssuer(), request.getGroup());
+        String after = request.getAfterPeer().isEmpty() ? "" : Names.require(request.getAfterPeer());
+        int size = Pages.size(request.getPageSize());
+        List<TimelineView.Reactor> found = request.getSequence() < 0
+                ? List.of()
+                : view.timelines().reactors(group.name(), request.getSequence(), after, size + 1);
+        ListReactorsResponse.Builder response =
+                ListReactorsResponse.newBuilder().setMore(found.size() > size);
+        found.stream()
+                .limit(size)
+                .forEach(reactor -> response.addReactorsBuilder()
+                        .setSequence(reactor.sequence())
+                        .setPeer(reactor.peer())
+                        .addAllKeys(reactor.keys()));
+        return response.build();
+    }
+
+    private GroupView.Group findOwn(IssuerCaller caller, StateView view, String issuerName, String name) {
+        Issuer issuer = caller.ownIssuer(config, view, issuerName);
+        GroupView.Group group = find(view, caller.name(), Names.require(name));
+        if (!group.managedBy().equals(issuer.name())) {
+            throw new RouterException(ErrorMapper.error(Rejection.NOT_MANAGED));
+        }
+        return group;
     }
 
     public static ListMembersResponse membersForOperator(StateView view, ListMembersRequest request) {

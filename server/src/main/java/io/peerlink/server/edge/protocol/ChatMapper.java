@@ -111,7 +111,7 @@ public final class ChatMapper {
     }
 
     /** Validates a reaction's key, and returns its normal form if that differs. */
-    private static String normalizedKey(String key) {
+    static String normalizedKey(String key) {
         if (!KeyText.isValid(key)) {
             throw new RouterException(
                     ErrorCode.BAD_REQUEST,

@@ -71,6 +71,7 @@ public final class BackEndApplier {
             case PUT_GROUP -> putGroup(backEnd, issuer, command.getPutGroup());
             case IMPORT_MESSAGES -> new ImportApplier(state).apply(backEnd, issuer, command.getImportMessages());
             case PUT_IMPORT_MARKS -> putImportMarks(issuer, command.getPutImportMarks());
+            case IMPORT_BLOCKS -> new UserApplier(state).block(issuer, command.getImportBlocks());
             case KIND_NOT_SET -> new Outcome.Refused(Rejection.BAD_REQUEST);
         };
     }

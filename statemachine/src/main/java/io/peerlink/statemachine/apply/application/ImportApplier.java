@@ -11,11 +11,13 @@ import io.peerlink.statemachine.state.FormerMembers;
 import io.peerlink.statemachine.state.Groups;
 import io.peerlink.statemachine.state.Interval;
 import io.peerlink.statemachine.state.OpenConversation;
+import io.peerlink.statemachine.state.Pairs;
 import io.peerlink.statemachine.state.Tables;
 import io.peerlink.statemachine.store.KeyCodec;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Appends imported messages to a managed group. The group has never had a member, so the messages touch no inbox and no delivery state. */
@@ -52,9 +54,12 @@ public final class ImportApplier {
             return new Outcome.Refused(refusal);
         }
         if (command.getMessagesCount() > 0) {
-            state.groups().startImport(name);
+            ImportedLabels labels = new ImportedLabels(state, backEnd, issuer, name);
+            List<OpenConversation.Imported> messages = labels.resolve(command);
+            state.groups().startImport(name, users(backEnd, command));
             recordSenders(command);
-            append(conversation, command.getMessagesList());
+            append(conversation, messages);
+            labels.index(command.getAfter(), messages);
             state.feed().messagesChanged(name);
         }
         return new Outcome.Imported(true, conversation.lastSequence());
@@ -71,8 +76,16 @@ public final class ImportApplier {
         if (state.scanBudgetLeft() == 0) {
             return Rejection.RATE_LIMITED;
         }
+        if (group.getPair()
+                && Stream.concat(group.getPairUsersList().stream(), users(backEnd, command).stream())
+                                .distinct()
+                                .count()
+                        > Pairs.USERS_MAX) {
+            return Rejection.PAIR_FULL;
+        }
+        long last = command.getAfter();
         for (BackEndCommand.Imported message : command.getMessagesList()) {
-            if (message.getSentAtMs() <= 0) {
+            if (message.getSentAtMs() <= 0 || Long.compareUnsigned(message.getThread(), last++) > 0) {
                 return Rejection.BAD_REQUEST;
             }
             String sender = message.getSender();
@@ -84,6 +97,14 @@ public final class ImportApplier {
             }
         }
         return null;
+    }
+
+    private static List<String> users(String backEnd, BackEndCommand.ImportMessages command) {
+        return command.getMessagesList().stream()
+                .map(BackEndCommand.Imported::getSender)
+                .filter(sender -> !sender.equals(backEnd))
+                .distinct()
+                .toList();
     }
 
     /** A past membership leaves a tenure. Once that is trimmed with its messages, the row in FORMER_MEMBERS remains. */
@@ -117,11 +138,11 @@ public final class ImportApplier {
         state.chargeScan((long) COST_PER_SENDER * ranges.size());
     }
 
-    private void append(OpenConversation conversation, List<BackEndCommand.Imported> messages) {
+    private void append(OpenConversation conversation, List<OpenConversation.Imported> messages) {
         int first = 0;
         int bytes = 0;
         for (int end = 1; end <= messages.size(); end++) {
-            bytes += messages.get(end - 1).getSerializedSize();
+            bytes += messages.get(end - 1).message().getSerializedSize();
             if (end == messages.size() || end - first == RUN_MESSAGES_MAX || bytes >= RUN_BYTES_MAX) {
                 conversation.appendImported(state.transaction(), state.taskQueue(), messages.subList(first, end));
                 first = end;

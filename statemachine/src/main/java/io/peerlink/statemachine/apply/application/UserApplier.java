@@ -1,14 +1,17 @@
 package io.peerlink.statemachine.apply.application;
 
 import io.peerlink.log.v1.BackEndCommand;
+import io.peerlink.log.v1.SetBlocked;
 import io.peerlink.state.v1.NameKind;
 import io.peerlink.state.v1.PeerRecord;
 import io.peerlink.statemachine.Effect;
 import io.peerlink.statemachine.Outcome;
+import io.peerlink.statemachine.Outcome.RequestResult;
 import io.peerlink.statemachine.Rejection;
 import io.peerlink.statemachine.apply.message.ScheduleRevocation;
 import io.peerlink.statemachine.apply.peer.ProfileApplier;
 import io.peerlink.statemachine.apply.peer.RegisterPeerApplier;
+import io.peerlink.statemachine.apply.peer.SetBlockedApplier;
 import io.peerlink.statemachine.apply.withdraw.ErasureApplier;
 import io.peerlink.statemachine.state.EntryState;
 import io.peerlink.statemachine.state.Peers;
@@ -16,6 +19,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Creates, suspends and erases the users of a JWT issuer, for a caller that may act for the issuer. */
 public final class UserApplier {
+    /** The share of the entry's scan budget that one block takes. */
+    private static final int COST_PER_BLOCK = 10;
+
     private final EntryState state;
 
     public UserApplier(EntryState state) {
@@ -50,6 +56,22 @@ public final class UserApplier {
             setSuspended(name, command.getSuspended());
         }
         return new Outcome.UserPut(created, isSuspended(name));
+    }
+
+    Outcome block(String issuer, BackEndCommand.ImportBlocks command) {
+        if (!isUser(issuer, state.peers().findActive(command.getUser()))) {
+            return new Outcome.Refused(Rejection.UNKNOWN_NAME);
+        }
+        if (state.scanBudgetLeft() == 0) {
+            return new Outcome.Refused(Rejection.RATE_LIMITED);
+        }
+        state.chargeScan((long) COST_PER_BLOCK * command.getBlocksCount());
+        for (SetBlocked block : command.getBlocksList()) {
+            if (new SetBlockedApplier(state).apply(command.getUser(), block) instanceof RequestResult.Refused refused) {
+                return new Outcome.Refused(refused.rejection());
+            }
+        }
+        return new Outcome.Done();
     }
 
     Outcome erase(String issuer, String name) {

@@ -200,18 +200,19 @@ final class AccountErasure {
     private Optional<Heir> heir(String group) {
         Comparator<Heir> order = Comparator.comparingInt(Heir::rank)
                 .thenComparingLong(heir -> heir.member().getSinceMs());
-        AtomicReference<Optional<Heir>> best = new AtomicReference<>(Optional.empty());
+        AtomicReference<Heir> best = new AtomicReference<>();
         byte[] members = KeyCodec.prefix(group);
         state.transaction().scan(Tables.MEMBERS, members, KeyCodec.endOf(members), row -> {
             Heir heir = new Heir(KeyCodec.nameAt(row.key(), members.length), row.value());
-            if (best.get().filter(other -> order.compare(other, heir) <= 0).isEmpty()
+            Heir other = best.get();
+            if ((other == null || order.compare(heir, other) < 0)
                     && state.peers().findActive(heir.peer()) != null) {
-                best.set(Optional.of(heir));
+                best.set(heir);
             }
             budget.charge(1);
             return true;
         });
-        return best.get();
+        return Optional.ofNullable(best.get());
     }
 
     /** Fails the next pending messages in the inbox, and moves the cursor past them. */

@@ -3,6 +3,7 @@ package io.peerlink.server.edge.web.routes.group;
 import com.google.protobuf.ByteString;
 import io.peerlink.protocol.v1.ImportMessagesRequest;
 import io.peerlink.protocol.v1.ImportedMessage;
+import io.peerlink.protocol.v1.ImportedReaction;
 import io.peerlink.server.edge.api.Operations;
 import io.peerlink.server.edge.protocol.ImportMapper;
 import io.peerlink.server.edge.web.http.Exchange;
@@ -19,8 +20,19 @@ import java.util.concurrent.CompletableFuture;
 
 /** The route with which a back end imports the history of a managed group. */
 public final class ImportRoutes {
-    private static final List<String> MESSAGE_FIELDS =
-            List.of("sender", "sent_at", "text", "body_base64", "content_type", "headers", "in_reply_to", "retracted");
+    private static final List<String> MESSAGE_FIELDS = List.of(
+            "sender",
+            "sent_at",
+            "text",
+            "body_base64",
+            "content_type",
+            "headers",
+            "in_reply_to",
+            "retracted",
+            "thread",
+            "mentions",
+            "edited_at",
+            "reactions");
 
     private ImportRoutes() {}
 
@@ -46,7 +58,16 @@ public final class ImportRoutes {
         String contentType = fields.optionalText("content_type").orElse("");
         ImportedMessage.Builder message = ImportedMessage.newBuilder()
                 .setSender(fields.text("sender"))
-                .setSentAtMs(sentAtMs(fields.text("sent_at")))
+                .setSentAtMs(timeMs("sent_at", fields.text("sent_at")))
+                .setEditedAtMs(fields.optionalText("edited_at")
+                        .map(time -> timeMs("edited_at", time))
+                        .orElse(0L))
+                .setThread(fields.number("thread").orElse(0L))
+                .addAllMentions(fields.texts("mentions").orElse(List.of()))
+                .addAllReactions(
+                        fields.has("reactions") && !fields.isNull("reactions")
+                                ? fields.objects("reactions", List.of("key", "users"), ImportRoutes::reaction)
+                                : List.of())
                 .setInReplyTo(fields.optionalText("in_reply_to").orElse(""))
                 .setRetracted(fields.flag("retracted"));
         fields.textsByName("headers")
@@ -69,12 +90,20 @@ public final class ImportRoutes {
         return message.build();
     }
 
-    private static long sentAtMs(String text) {
+    private static ImportedReaction reaction(JsonFields fields) {
+        return ImportedReaction.newBuilder()
+                .setKey(fields.text("key"))
+                .addAllUsers(fields.texts("users")
+                        .orElseThrow(() -> Problem.badRequest("a reaction needs users", "list who reacted")))
+                .build();
+    }
+
+    private static long timeMs(String field, String text) {
         try {
             return Times.parse(text, Optional.empty()).toEpochMilli();
         } catch (IllegalArgumentException | ArithmeticException e) {
             throw Problem.badRequest(
-                    "sent_at " + Problem.quote(text) + " "
+                    field + " " + Problem.quote(text) + " "
                             + (e instanceof ArithmeticException ? "is out of range" : e.getMessage()),
                     "use RFC 3339, for example 2024-03-01T09:00:00+01:00");
         }
