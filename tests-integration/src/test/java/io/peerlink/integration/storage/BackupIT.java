@@ -9,12 +9,14 @@ import io.grpc.ManagedChannelBuilder;
 import io.peerlink.cli.local.LocalCluster;
 import io.peerlink.cli.local.LocalRouter;
 import io.peerlink.client.CursorStore;
+import io.peerlink.client.GroupSettings;
 import io.peerlink.client.IncomingMessage;
 import io.peerlink.client.MessageId;
 import io.peerlink.client.MessageStatus;
 import io.peerlink.client.OutgoingMessage;
 import io.peerlink.client.PeerLinkClient;
 import io.peerlink.client.Receipt;
+import io.peerlink.client.Timeline;
 import io.peerlink.client.admin.BackupInfo;
 import io.peerlink.client.admin.ClusterAdmin;
 import io.peerlink.client.identity.Identity;
@@ -60,6 +62,9 @@ final class BackupIT {
     @RegisterExtension
     static final TestCluster CLUSTER = TestCluster.ofThree();
 
+    private final Identity host = Identity.generate("backup-host");
+    private final Identity guest = Identity.generate("backup-guest");
+
     @TempDir
     private Path scratch;
 
@@ -97,6 +102,7 @@ final class BackupIT {
         try (SteadyLoad load = SteadyLoad.start(CLUSTER, "backup")) {
             before = deliverOne(alice, bob);
             load.awaitMore(50);
+            fillChannel();
             sendOne(alice);
             ofLeader = new ClusterAdmin(CLUSTER.servers(), PATIENCE).backup(scratch.resolve("leader"));
             assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(scratch.resolve("leader"))))
@@ -128,6 +134,7 @@ final class BackupIT {
                         .isPresent());
             }
             assertPeersContinue(alice, bob, restored.servers(), before, cursor);
+            assertChannelContinues(restored.servers());
         }
     }
 
@@ -142,6 +149,33 @@ final class BackupIT {
                     sender.send(OutgoingMessage.text("backup-bob", "before")).id();
             await().until(() -> !receipts.isEmpty());
             return sent;
+        }
+    }
+
+    private void fillChannel() {
+        try (PeerLinkClient sender = attach(host, CLUSTER.servers());
+                PeerLinkClient member = attach(guest, CLUSTER.servers())) {
+            sender.groupSettings()
+                    .create("lobby", GroupSettings.none().asChannel())
+                    .join();
+            member.joinGroup("lobby").join();
+            sender.send(OutgoingMessage.text("lobby", "root"));
+            sender.send(OutgoingMessage.text("lobby", "reply").inThread(1).withMentions(List.of("backup-guest")));
+        }
+    }
+
+    private void assertChannelContinues(List<String> servers) {
+        try (PeerLinkClient sender = attach(host, servers);
+                PeerLinkClient member = attach(guest, servers)) {
+            Queue<String> watched = new ConcurrentLinkedQueue<>();
+            member.chat().watchChannel("lobby", 1, message -> watched.add(message.text()));
+            sender.send(OutgoingMessage.text("lobby", "later").inThread(2));
+
+            await().untilAsserted(() -> assertThat(watched).containsExactly("reply", "later"));
+            Timeline lobby = member.chat().timeline("lobby");
+            assertThat(lobby.message(1).join().replies()).isEqualTo(2);
+            assertThat(lobby.thread(1).after(0, 10).join().messages()).hasSize(2);
+            assertThat(lobby.mentioningMe().after(0, 10).join().messages()).hasSize(1);
         }
     }
 
