@@ -51,6 +51,7 @@ final class SlackMessages {
         Optional<Instant> sentAt = time(id);
         if (!WRITTEN.contains(subtype) && message.count("reply_count") == 0) {
             lines.omit("notices, for example of joins", 1);
+            omitReactions(message);
         } else if (sentAt.isEmpty()) {
             lines.omit("messages without a valid time", 1);
         } else if (seen.get(id).isEmpty()) {
@@ -72,12 +73,18 @@ final class SlackMessages {
             if (subtype.equals(DELETED)) {
                 line.addProperty("retracted", true);
                 lines.write(line);
+                omitReactions(message);
             } else {
                 addContent(line, message);
                 lines.write(line);
                 message.objects("reactions").forEach(reaction -> addReaction(id, reaction));
             }
         }
+    }
+
+    private void omitReactions(SlackObject message) {
+        message.objects("reactions")
+                .forEach(reaction -> lines.omit("reactions to notices and deleted messages", reaction.count("count")));
     }
 
     private static Optional<Instant> time(String timestamp) {

@@ -40,7 +40,8 @@ final class SlackExportTest {
             [{'ts':'1600090000.000200','user':'U2','text':'<@U1> and <@U9>','thread_ts':'1600000001.000100','edited':{'ts':'1600090001.000000'}},
              {'ts':'1600090000.000200','user':'U2','text':'again','subtype':'thread_broadcast'},
              {'ts':'soon','user':'U2','text':'x'},
-             {'ts':'1600090002.000000','user':'USLACKBOT','subtype':'tombstone','text':'This message was deleted.'}]""",
+             {'ts':'1600090002.000000','user':'USLACKBOT','subtype':'tombstone','text':'This message was deleted.',
+              'reactions':[{'name':'+1','users':['U1'],'count':1}]}]""",
                     "D1/2020-09-13.json",
                             "[{'ts':'1600000005.000000','bot_id':'B1','text':'app'},{'ts':'1600000006.000000','user':'U1','files':[{'name':'a.png'}]}]"));
 
@@ -104,7 +105,7 @@ final class SlackExportTest {
         assertThat(notes)
                 .containsExactly(
                         "left out: files: 1; link previews and cards: 1; messages without a valid time: 1; notices, for example of joins: 1; pins: 1;"
-                                + " reactions without a listed user or a usable name: 2");
+                                + " reactions to notices and deleted messages: 1; reactions without a listed user or a usable name: 2");
     }
 
     @Test
