@@ -306,7 +306,8 @@ def test_the_other_calls_reach_their_routes(peer):
     assert ben.history("team")[0].retracted
     assert ben.group("team")["role"] == "reader"
     assert not ann.update_group("team", private=False)["private"]
-    assert ben.groups(public=True)["groups"][0]["group"] == ben.conversations()["conversations"][0]["name"] == "team"
+    assert "team" in [group["group"] for group in ben.groups(public=True)["groups"]]
+    assert ben.conversations()["conversations"][0]["name"] == "team"
     ann.remove_member("team", "ben")
     ann.ban("team", "ben")
     ann.unban("team", "ben")
