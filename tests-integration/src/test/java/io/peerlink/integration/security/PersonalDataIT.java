@@ -51,7 +51,8 @@ final class PersonalDataIT {
             SetMuteRequest.conversation SetReactionRequest.conversation SetWebhookRequest.issuer SettleJobsRequest.queue
             UpdateGroupRequest.group UpdateQueueRequest.queue Watch.presence_of WebhookSelection.issuer PutGroupRequest.issuer
             PutGroupRequest.group ImportMessagesRequest.issuer ImportMessagesRequest.group ImportedMessage.in_reply_to
-            PutImportMarksRequest.issuer ImportKey.name ImportKey.member Send.mentions Watch.channels""";
+            PutImportMarksRequest.issuer ImportKey.name ImportKey.member Send.mentions Watch.channels ImportBlocksRequest.issuer
+            ImportBlocksRequest.subject ImportBlocksRequest.blocked""";
 
     /** The router accepts these only if they verify. */
     private static final String CREDENTIALS = """
@@ -276,16 +277,27 @@ final class PersonalDataIT {
                         ("{'after':0,'messages':[{'sender':'u|%s','sent_at':'2020-01-01T00:00:00Z','text':'hello'},"
                                         + "{'sender':'writer','sent_at':'2020-01-01T00:00:00Z','text':'%s','content_type':'text/%s','headers':{'%s':'%s'}}]}")
                                 .formatted(
-                                        sender(writer),
+                                        user(writer, "ImportedMessage.sender"),
                                         personal("ImportedMessage.body"),
                                         personal("ImportedMessage.content_type"),
                                         personal("Header.name"),
                                         personal("Header.value")))
                 .expect(200);
+        writer.post(
+                        "/v1/issuers/shop/groups/past/import",
+                        ("{'after':2,'messages':[{'sender':'u|%s','sent_at':'2020-01-01T00:00:00Z','text':'hello','mentions':['u|%s'],"
+                                        + "'reactions':[{'key':'%s','users':['writer']},{'key':'ok','users':['u|%s']}]}]}")
+                                .formatted(
+                                        subject,
+                                        user(writer, "ImportedMessage.mentions"),
+                                        personal("ImportedReaction.key"),
+                                        user(writer, "ImportedReaction.users")))
+                .expect(200);
     }
 
-    private String sender(WebClient backEnd) {
-        String subject = marker("ImportedMessage.sender", Treatment.NEVER_STORED);
+    /** Creates a user whose subject has a marker. */
+    private String user(WebClient backEnd, String field) {
+        String subject = marker(field, Treatment.NEVER_STORED);
         backEnd.put("/v1/issuers/shop/users/u%7C" + subject, "{}").expect(200);
         return subject;
     }
