@@ -12,7 +12,7 @@ const CHANGE_PAGES_MAX = 3;
 export class HistoryReader {
   /** @type {string | null | undefined} undefined until the window is loaded, and null before cluster format 15 */
   revision;
-  /** @type {Jump | undefined} where the next catch-up moves the window. Replacing it discards the pages that are under way for it. */
+  /** @type {Jump | undefined} where the next catch-up moves the window. Replacing it discards the pages that are in progress for it. */
   jump;
   /** @type {string | undefined} the id of the message at which the last jump arrived */
   anchor;

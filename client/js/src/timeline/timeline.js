@@ -270,7 +270,7 @@ export class Timeline {
     if (this.hasNewer) await this.#page("newer");
   }
 
-  /** Returns to the end of the conversation, and cancels a jump that is under way. */
+  /** Returns to the end of the conversation, and cancels a jump that is in progress. */
   async loadNewest() {
     this.#wantsNewest = true;
     this.#reader.jump = this.#reader.anchor = undefined;

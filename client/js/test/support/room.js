@@ -63,7 +63,7 @@ export class FakeRoom {
     this.signal({ posted: { messages } });
   }
 
-  /** Waits until no read is under way. */
+  /** Waits until no read is in progress. */
   async settled() {
     do await sleep(5);
     while (this.#running > 0);
