@@ -15,7 +15,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 
 /**
- * Adds the members of the imported groups. Joining moves a group to the top of the member's conversation list, so the groups go in the order of their
+ * Adds the members of the imported groups. Joining can move a group to the top of the member's conversation list, so the groups go in the order of their
  * last messages. Groups run in parallel only if they share no member.
  */
 final class MemberImport implements AutoCloseable {

@@ -175,7 +175,7 @@ final class RoomsIT extends SdkFixture {
         List<IncomingMessage> received = new CopyOnWriteArrayList<>();
         ben.subscribe(received::add);
         OutgoingMessage message = OutgoingMessage.text("team", "text");
-        OutgoingMessage reply = message.inThread(1).withMentions(List.of("Thread-Ben", "stranger"));
+        OutgoingMessage reply = message.inThread(1).withMentions(List.of("Thread-Ben", "outsider"));
         ann.send(message);
         ann.send(reply);
         ann.send(message);
