@@ -15,7 +15,7 @@ import java.util.function.Predicate;
 
 /** What the routers may keep after an item has ended, as "Kept for good" in {@code docs/limits.md} states it. */
 final class KeptForGood {
-    /** The rows that one table may have for the peers, the group and the queue that exist for the whole run. */
+    /** The rows that one table may have for the peers, the rooms and the queue that exist for the whole run. */
     static final int ROWS_OF_RESIDENTS = 20;
 
     /** The rows that one item may leave in each table. */

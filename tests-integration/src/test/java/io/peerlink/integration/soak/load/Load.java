@@ -59,6 +59,7 @@ public final class Load implements Closeable {
                 round -> new ServiceScenario(residents, round, endpoint.url()).run(),
                 round -> new QueueScenario(residents, round).run(),
                 round -> new TicketScenario(residents, round).run(),
+                round -> new CommunityScenario(residents, round).run(),
                 vanishing::run);
         Future<?> unused = timer.scheduleWithFixedDelay(
                 () -> {

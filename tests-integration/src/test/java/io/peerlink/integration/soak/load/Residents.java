@@ -19,11 +19,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** The peers, the group, the queue, the webhooks and the follower that exist for the whole run. They keep their inboxes empty. */
+/** The peers, the rooms, the queue, the webhooks and the follower that exist for the whole run. They keep their inboxes empty. */
 final class Residents implements Closeable {
     static final String ISSUER = "issuers/shop";
     /** A managed group through which the users pass. */
     static final String LOBBY = "lobby";
+    /** A managed channel through which the users pass. */
+    static final String TOWN = "town";
+    /** A channel that the vanishing clients watch. */
+    static final String NEWS = "news";
     /** A queue whose worker uses the Java SDK. */
     static final String WORK = "work";
 
@@ -55,9 +59,13 @@ final class Residents implements Closeable {
         agent = logIn("agent", 1);
         backEnd.put(ISSUER + "/groups/" + LOBBY, Map.of("members", List.of(agent.name())));
         census.addManagedGroup(LOBBY, backEnd, agent);
+        backEnd.put(ISSUER + "/groups/" + TOWN, Map.of("channel", true, "members", List.of(agent.name())));
+        census.addManagedGroup(TOWN, backEnd, agent);
         hooked = register("hooked", 2);
         hooked.put("me/webhook", Map.of("url", webhookUrl));
         roamer = register("roamer", 2);
+        roamer.post("groups", Map.of("name", NEWS, "channel", true));
+        census.addMembers(NEWS, roamer);
 
         backEnd.post("queues", Map.of("name", WORK, "backoff", "1s"));
         Actor working = register("worker", 3);

@@ -44,6 +44,8 @@ final class VanishingClients implements Closeable {
     void run(long round) {
         // Seven kinds and four routers, so that each kind visits each router.
         Actor peer = residents.roamer().at(residents.router(round));
+        // The watchers that have fallen silent get this message.
+        peer.send(Residents.NEWS);
         try {
             switch ((int) (round % 7)) {
                 case 0 -> grpc(peer, true);
@@ -51,7 +53,7 @@ final class VanishingClients implements Closeable {
                 case 2 -> webSocket(peer, true);
                 case 3 -> webSocket(peer, false);
                 case 4 -> stream(peer, "events");
-                case 5 -> stream(peer, "signals?presence=user-" + round);
+                case 5 -> stream(peer, "signals?channels=" + Residents.NEWS + "&presence=user-" + round);
                 default -> stream(peer, "inbox?wait=30s");
             }
         } catch (IOException e) {
@@ -84,7 +86,8 @@ final class VanishingClients implements Closeable {
                 for (String frame : List.of(
                         "{'hello': {'protocol_version': 1, 'name': '" + peer.name() + "'}}",
                         "{'attach': {'token': '" + peer.token() + "'}}",
-                        "{'subscribe': {'credit': 10}}")) {
+                        "{'subscribe': {'credit': 10}}",
+                        "{'watch': {'channels': ['" + Residents.NEWS + "']}}")) {
                     socket.sendText(frame.replace('\'', '"'), true).join();
                 }
                 attached.orTimeout(1, TimeUnit.MINUTES).join();
