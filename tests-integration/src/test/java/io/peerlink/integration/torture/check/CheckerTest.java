@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.peerlink.client.ErrorCode;
 import io.peerlink.client.Receipt;
+import io.peerlink.integration.torture.history.Attacks;
 import io.peerlink.integration.torture.history.ChannelEvents;
 import io.peerlink.integration.torture.history.Codes;
 import io.peerlink.integration.torture.history.Event;
@@ -16,6 +17,7 @@ import io.peerlink.integration.torture.history.Protocol;
 import io.peerlink.integration.torture.history.ReadinessEvents;
 import io.peerlink.integration.torture.history.ReadinessEvents.Answer;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -583,6 +585,26 @@ final class CheckerTest {
     void detectsGroupExistsErrorCausedByItsOwnRetry() {
         refused(Op.CREATE, GROUP, 0, ErrorCode.GROUP_EXISTS);
         assertViolated("I21");
+    }
+
+    @Test
+    void queryThatTimesOutMayReportItsLastError() {
+        queryFailsWithoutLeaderAfter(Attacks.REQUEST_TIMEOUT);
+        assertThat(verdict().violates("I21")).isFalse();
+    }
+
+    @Test
+    void detectsAQueryThatIsNotRetriedUntilItsTimeout() {
+        queryFailsWithoutLeaderAfter(Attacks.REQUEST_TIMEOUT.minusMillis(1));
+        assertViolated("I21");
+    }
+
+    private void queryFailsWithoutLeaderAfter(Duration wait) {
+        add(request(Kind.INVOKE, Op.ATTACK, 1).place(Attacks.READ_HISTORY));
+        events.add(request(Kind.FAIL, Op.ATTACK, 1)
+                .place(Attacks.READ_HISTORY)
+                .code(Codes.of(ErrorCode.NOT_LEADER))
+                .at(events.get(0).nanos() + wait.toNanos()));
     }
 
     @Test

@@ -1,6 +1,7 @@
 package io.peerlink.integration.torture.check;
 
 import io.peerlink.client.ErrorCode;
+import io.peerlink.integration.torture.history.Attacks;
 import io.peerlink.integration.torture.history.Codes;
 import io.peerlink.integration.torture.history.Event;
 import io.peerlink.integration.torture.history.Kind;
@@ -24,6 +25,10 @@ final class JustifiedRefusals extends Invariant {
     /** Errors that the SDK raises without sending: no leader in time, a closed client, or a full window. */
     private static final Set<ErrorCode> NEVER_SENT =
             EnumSet.of(ErrorCode.UNAVAILABLE, ErrorCode.CLIENT_CLOSED, ErrorCode.WINDOW_FULL);
+
+    /** Errors of a failover, after which the SDK retries a query. It reports the last one if the query times out. */
+    private static final Set<ErrorCode> RETRIED =
+            EnumSet.of(ErrorCode.NOT_LEADER, ErrorCode.SHUTTING_DOWN, ErrorCode.UNAUTHENTICATED);
 
     /** The expected error for each kind of attack. */
     private static final List<ErrorCode> TO_ATTACKS = List.of(
@@ -99,9 +104,15 @@ final class JustifiedRefusals extends Invariant {
                         || isUnknownName(code, event, before);
             case READ ->
                 code == ErrorCode.NOT_DELIVERED && (before.isOfEarlierLife(event) || mayBeUndelivered(event, before));
-            case ATTACK -> code == TO_ATTACKS.get((int) event.place());
+            case ATTACK -> code == TO_ATTACKS.get((int) event.place()) || isTimedOutQuery(code, event, before);
             case NONE -> false;
         };
+    }
+
+    private static boolean isTimedOutQuery(ErrorCode code, Event event, Ledger before) {
+        return event.place() == Attacks.READ_HISTORY
+                && RETRIED.contains(code)
+                && event.nanos() - before.askedAt(event) >= Attacks.REQUEST_TIMEOUT.toNanos();
     }
 
     /** Returns true if the name was not yet known to exist when the request was made. */

@@ -4,6 +4,7 @@ import io.peerlink.client.OutgoingMessage;
 import io.peerlink.client.PeerLinkClient;
 import io.peerlink.client.PeerLinkException;
 import io.peerlink.client.identity.Identity;
+import io.peerlink.integration.torture.history.Attacks;
 import io.peerlink.integration.torture.history.Event;
 import io.peerlink.integration.torture.history.Names;
 import io.peerlink.integration.torture.history.Op;
@@ -18,7 +19,6 @@ import java.util.concurrent.locks.LockSupport;
  * attempt is recorded, and a success is a violation.
  */
 final class Attacker implements Runnable {
-    private static final Duration PATIENCE = Duration.ofSeconds(10);
     private static final Duration PACE = Duration.ofMillis(150);
     private static final int KINDS = 5;
 
@@ -49,7 +49,7 @@ final class Attacker implements Runnable {
         try (PeerLinkClient mallory = PeerLinkClient.builder()
                 .servers(settings.servers())
                 .identity(own)
-                .requestTimeout(PATIENCE)
+                .requestTimeout(Attacks.REQUEST_TIMEOUT)
                 .connectionListener(event -> {})
                 .build()) {
             // Rotate through the kinds, so that a short run covers all of them.
@@ -75,12 +75,13 @@ final class Attacker implements Runnable {
                         mallory.sendAsync(OutgoingMessage.bytes(Names.group(group), body, "application/x-torture")));
             }
             case 3 -> chronicle.settle(invoke(kind, Names.inGroup(group)), mallory.leaveGroup(Names.group(group)));
-            default -> {
+            case Attacks.READ_HISTORY -> {
                 int conversation =
                         Names.direct(victim, (victim + 1) % settings.cast().peers());
                 chronicle.settle(
                         invoke(kind, conversation), mallory.history(Names.conversationName(conversation), 0, 10));
             }
+            default -> throw new IllegalArgumentException("unknown kind of attack: " + kind);
         }
     }
 
@@ -94,7 +95,7 @@ final class Attacker implements Runnable {
                 .registerIfUnknown(register)
                 .connectionListener(event -> {})
                 .build()) {
-            thief.awaitAttached(PATIENCE);
+            thief.awaitAttached(Attacks.REQUEST_TIMEOUT);
             attempt.complete(true);
         } catch (PeerLinkException e) {
             attempt.completeExceptionally(e);
