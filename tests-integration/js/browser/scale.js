@@ -5,7 +5,8 @@ import { conversation, eventually, message, newToken, open, program, say, signIn
 
 const CONVERSATIONS = 1_000;
 const MESSAGES = 10_000;
-const ELEMENTS_MAX = 4_000;
+/** The page holds 200 messages of 20 elements each. One more page of 50 would exceed this bound. */
+const ELEMENTS_MAX = 4_600;
 
 /** Scrolls to the start or the end in every frame until `selector` matches. Checks the page's size and the order of the messages. */
 async function scrollUntil(t, page, scroller, top, selector) {
