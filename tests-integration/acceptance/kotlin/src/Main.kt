@@ -73,7 +73,7 @@ fun main(arguments: Array<String>) {
     expect("the streamed message", "one two" to version, bob.take().run { this.text to this.version })
     expect("the unconfirmed items", 0, bob.inbox.poll().items.size)
 
-    alice.chat.edit(bob.name, 2, version + 1, "corrected")
+    alice.chat.edit(bob.name, 2, version + 1, body = "corrected")
     expect("the edited text", "corrected", bob.chat.message(alice.name, 2).text)
     expect("an unknown scope", true, Scope.unknown_default_open_api in alice.account.self().scopes)
     expect("the first signal", "watching", alice.firstSignal()?.type)
