@@ -197,7 +197,10 @@ public final class BesideNats implements Callable<Integer> {
         return load.resultOf(report);
     }
 
-    /** The longest wait for an acknowledgement, with one send at a time. */
+    /**
+     * The longest wait for an acknowledgement, with one send at a time. If NATS does not recover, its gap is the time until the client gave
+     * up, and the comparison continues. If PeerLink does not recover, the comparison fails.
+     */
     private static double failoverGapSeconds(Contender contender) throws InterruptedException {
         for (int i = 0; i < SENDS_AROUND_KILL; i++) {
             contender.send();
@@ -206,7 +209,12 @@ public final class BesideNats implements Callable<Integer> {
         long longest = 0;
         for (int i = 0; i < SENDS_AROUND_KILL; i++) {
             long begun = System.nanoTime();
-            contender.send();
+            try {
+                contender.send();
+            } catch (NatsCluster.UnavailableException e) {
+                System.err.printf("  %s, so the next row is a lower bound%n", e.getMessage());
+                return (System.nanoTime() - begun) / 1e9;
+            }
             longest = Math.max(longest, System.nanoTime() - begun);
         }
         return longest / 1e9;

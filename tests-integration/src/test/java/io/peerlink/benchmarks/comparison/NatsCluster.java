@@ -1,7 +1,5 @@
 package io.peerlink.benchmarks.comparison;
 
-import static io.peerlink.testing.Timeouts.PATIENCE;
-
 import io.nats.client.Connection;
 import io.nats.client.ErrorListener;
 import io.nats.client.JetStreamApiException;
@@ -104,7 +102,7 @@ final class NatsCluster implements Contender {
                 return;
             } catch (IOException | JetStreamApiException e) {
                 if (System.nanoTime() > deadline) {
-                    throw new IllegalStateException("NATS acknowledged nothing within " + PATIENCE, e);
+                    throw new UnavailableException(e);
                 }
                 Thread.sleep(RETRY_PAUSE.toMillis());
             }
@@ -177,5 +175,14 @@ final class NatsCluster implements Contender {
             Thread.currentThread().interrupt();
         }
         CheckpointFiles.delete(directory);
+    }
+
+    /** NATS acknowledged no attempt of a send within {@link #PATIENCE}. */
+    static final class UnavailableException extends IllegalStateException {
+        private static final long serialVersionUID = 1L;
+
+        private UnavailableException(Exception lastError) {
+            super("NATS acknowledged nothing within " + PATIENCE.toSeconds() + " s", lastError);
+        }
     }
 }
