@@ -294,7 +294,7 @@ public final class PeerLinkServer implements AutoCloseable {
         LongSupplier monotonicMs = () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
         AgreedClock real = new AgreedClock(
                 InstantSource.system(), monotonicMs, () -> identityVerifier.clocks(raft.status(), raft.history()));
-        ClusterClock clock = new ClusterClock(real, monotonicMs, raft::appliedClockMs);
+        ClusterClock clock = new ClusterClock(real, monotonicMs, raft::appliedClockMs, raft.counts()::leaderChanges);
         ClusterFormat format = new ClusterFormat(() -> raft.read(StateView::clusterFormat));
         CommandLog leaderLog = new ClusterFormatLog(
                 new IssuerRulesLog(epochLog(meters), config.access().issuers()), format);

@@ -2,6 +2,7 @@ package io.peerlink.server.agreement;
 
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.atomic.LongAccumulator;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
@@ -18,16 +19,31 @@ public final class ClusterClock implements ClusterTime, InstantSource {
     private final InstantSource real;
     private final LongSupplier monotonicMs;
     private final LongSupplier appliedMs;
-    /** The highest difference so far between an applied time and the slowed monotonic clock. */
-    private final LongAccumulator offsetMs = new LongAccumulator(Math::max, Long.MIN_VALUE);
+    private final LongSupplier leaderChanges;
+    private final AtomicReference<Anchor> anchor = new AtomicReference<>(new Anchor(0));
 
     private boolean warned;
 
-    /** @param appliedMs supplies the time of the last applied entry, without blocking */
-    public ClusterClock(InstantSource real, LongSupplier monotonicMs, LongSupplier appliedMs) {
+    /** The highest difference between an applied time and the slowed monotonic clock since one change of the leader. */
+    private static final class Anchor {
+        private final long leaderChanges;
+        private final LongAccumulator offsetMs = new LongAccumulator(Math::max, Long.MIN_VALUE);
+
+        private Anchor(long leaderChanges) {
+            this.leaderChanges = leaderChanges;
+        }
+    }
+
+    /**
+     * @param appliedMs supplies the time of the last applied entry, without blocking
+     * @param leaderChanges supplies the number of leader changes that this router has seen, without blocking
+     */
+    public ClusterClock(
+            InstantSource real, LongSupplier monotonicMs, LongSupplier appliedMs, LongSupplier leaderChanges) {
         this.real = real;
         this.monotonicMs = monotonicMs;
         this.appliedMs = appliedMs;
+        this.leaderChanges = leaderChanges;
     }
 
     @Override
@@ -51,11 +67,24 @@ public final class ClusterClock implements ClusterTime, InstantSource {
     }
 
     private long slowMillis() {
+        LongAccumulator offsetMs = currentAnchor().offsetMs;
         // In the other order, a pause between the two readings would move the clock ahead.
         long applied = appliedMs.getAsLong();
         long slowed = (long) (monotonicMs.getAsLong() * SLOW_RATE);
         offsetMs.accumulate(applied - slowed);
         return slowed + offsetMs.get();
+    }
+
+    /**
+     * Starts again from the last applied entry after each change of the leader. A restarted leader has not counted its outage. A router
+     * that kept its own count would be ahead of the log, and would end durations early once it leads.
+     */
+    private Anchor currentAnchor() {
+        long changes = leaderChanges.getAsLong();
+        Anchor known = anchor.get();
+        return known.leaderChanges >= changes
+                ? known
+                : anchor.updateAndGet(latest -> latest.leaderChanges >= changes ? latest : new Anchor(changes));
     }
 
     /** Logs the start and the end of a gap. Call it periodically. */

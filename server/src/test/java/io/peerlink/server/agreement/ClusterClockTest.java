@@ -14,10 +14,12 @@ final class ClusterClockTest {
     private long monotonicMs = -5_000;
     private long realMs = 1_800_000_000_000L;
     private long appliedMs;
+    private long leaderChanges;
     private ClusterClock clock = start();
 
     private ClusterClock start() {
-        return new ClusterClock(() -> Instant.ofEpochMilli(realMs), () -> monotonicMs, () -> appliedMs);
+        return new ClusterClock(
+                () -> Instant.ofEpochMilli(realMs), () -> monotonicMs, () -> appliedMs, () -> leaderChanges);
     }
 
     /** Lets time pass, with an entry after each step. */
@@ -56,6 +58,23 @@ final class ClusterClockTest {
         assertThat(clock.millis()).isEqualTo(before + 800);
         run(1_000, 1_000);
         assertThat(clock.millis()).isEqualTo(before + 1_600);
+    }
+
+    @Test
+    void aNewLeaderContinuesFromTheLastEntryAlthoughItOutlastedAnOutage() {
+        jumpAndCorrect(8 * HOUR);
+        long beforeOutage = clock.millis();
+        monotonicMs += 60_000;
+        realMs += 60_000;
+        // A router that restarted leads for one second. Its clock has not counted the outage.
+        leaderChanges++;
+        appliedMs = beforeOutage + 800;
+        assertThat(clock.millis()).isEqualTo(beforeOutage + 800);
+
+        leaderChanges++;
+        assertThat(clock.millis()).isEqualTo(beforeOutage + 800);
+        run(1_000, 1_000);
+        assertThat(clock.millis()).isEqualTo(beforeOutage + 1_600);
     }
 
     @Test

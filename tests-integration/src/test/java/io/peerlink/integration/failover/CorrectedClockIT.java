@@ -1,5 +1,6 @@
 package io.peerlink.integration.failover;
 
+import static io.peerlink.testing.Timeouts.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 import static org.awaitility.Awaitility.await;
@@ -13,6 +14,7 @@ import io.peerlink.integration.support.CommandResult;
 import io.peerlink.integration.support.Distribution;
 import io.peerlink.integration.support.RouterProcesses;
 import io.peerlink.integration.support.Scrape;
+import io.peerlink.integration.support.TestCluster;
 import io.peerlink.integration.support.TestIssuer;
 import io.peerlink.integration.support.web.WebClient;
 import io.peerlink.integration.support.web.WebhookEndpoint;
@@ -87,6 +89,10 @@ final class CorrectedClockIT {
                     () -> assertGapIsReported(cluster, router));
             assertRealTimesKeepTheirMeaning(web, ann, endpoint);
 
+            if (routers > 1) {
+                assertAllFollowARestartedLeader(cluster);
+            }
+
             cluster.routers().forEach(LocalRouter::kill);
             Clusters.start(cluster);
             assertExpires(ann.withNewToken("{'scopes':['send'],'ttl':'3s'}"));
@@ -121,6 +127,20 @@ final class CorrectedClockIT {
         assertThat(ann.get("/v1/conversations").body()).contains("\"muted\":true");
         String ticket = ann.withNewToken("{'scopes':['receive'],'ttl':'10m'}").token();
         web.request("HEAD", "/v1/events?ticket=" + ticket, "").expect(200);
+    }
+
+    /** A router that outlasts an outage must not count it, or it would end durations early when it leads. */
+    private static void assertAllFollowARestartedLeader(LocalCluster cluster) {
+        LocalRouter survivor = cluster.routers().get(0);
+        List<LocalRouter> others = cluster.routers().subList(1, 3);
+        TestCluster.signal(survivor, "STOP");
+        others.forEach(LocalRouter::kill);
+        others.forEach(LocalRouter::start);
+        LocalRouter leader = cluster.awaitLeader(PATIENCE);
+        TestCluster.signal(survivor, "CONT");
+        await("both report the same gap")
+                .untilAsserted(() -> assertThat(Scrape.of(survivor).sum(GAP))
+                        .isCloseTo(Scrape.of(leader).sum(GAP), within(0.5)));
     }
 
     private static Instant clusterTime(WebClient ann) {

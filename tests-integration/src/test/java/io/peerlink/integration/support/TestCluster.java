@@ -436,7 +436,8 @@ public final class TestCluster
         return paused.contains(router.id());
     }
 
-    private static void signal(LocalRouter router, String signal) {
+    /** Sends the signal with this name, such as STOP. */
+    public static void signal(LocalRouter router, String signal) {
         try {
             new ProcessBuilder("kill", "-" + signal, String.valueOf(router.pid()))
                     .inheritIO()
