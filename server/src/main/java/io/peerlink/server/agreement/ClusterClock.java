@@ -2,6 +2,7 @@ package io.peerlink.server.agreement;
 
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.atomic.LongAccumulator;
 import java.util.function.LongSupplier;
@@ -81,7 +82,7 @@ public final class ClusterClock implements ClusterTime, InstantSource {
      */
     private Anchor currentAnchor() {
         long changes = leaderChanges.getAsLong();
-        Anchor known = anchor.get();
+        Anchor known = Objects.requireNonNull(anchor.get());
         return known.leaderChanges >= changes
                 ? known
                 : anchor.updateAndGet(latest -> latest.leaderChanges >= changes ? latest : new Anchor(changes));
