@@ -77,8 +77,8 @@ public final class ClusterClock implements ClusterTime, InstantSource {
     }
 
     /**
-     * Starts again from the last applied entry after each change of the leader. A restarted leader has not counted its outage. A router
-     * that kept its own count would be ahead of the log, and would end durations early once it leads.
+     * Returns the anchor, which is reset after each leader change. A restarted leader's clock excludes its downtime. Without the reset, a
+     * router that stayed up would be ahead of the log, and deadlines would pass early once it leads.
      */
     private Anchor currentAnchor() {
         long changes = leaderChanges.getAsLong();

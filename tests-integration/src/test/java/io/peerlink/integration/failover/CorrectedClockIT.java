@@ -90,7 +90,7 @@ final class CorrectedClockIT {
             assertRealTimesKeepTheirMeaning(web, ann, endpoint);
 
             if (routers > 1) {
-                assertAllFollowARestartedLeader(cluster);
+                assertSurvivorAdoptsTheLeadersTime(cluster);
             }
 
             cluster.routers().forEach(LocalRouter::kill);
@@ -129,8 +129,8 @@ final class CorrectedClockIT {
         web.request("HEAD", "/v1/events?ticket=" + ticket, "").expect(200);
     }
 
-    /** A router that outlasts an outage must not count it, or it would end durations early when it leads. */
-    private static void assertAllFollowARestartedLeader(LocalCluster cluster) {
+    /** A router that stays up while the others restart must adopt the new leader's cluster time. */
+    private static void assertSurvivorAdoptsTheLeadersTime(LocalCluster cluster) {
         LocalRouter survivor = cluster.routers().get(0);
         List<LocalRouter> others = cluster.routers().subList(1, 3);
         TestCluster.signal(survivor, "STOP");
