@@ -29,6 +29,7 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /**
  * Detects a router that has lost its data but kept its id, or that holds a history which the cluster has left.
@@ -146,8 +147,8 @@ public final class RouterIdentityVerifier {
                 client.introduce(address, self(config, data.owner())).whenComplete((response, unreachable) -> {
                     if (response != null) {
                         onResponse(address, response, now, epoch, voters).ifPresent(refused);
-                    } else if (isNameUnknown(unreachable)) {
-                        logOnce(address, "cannot resolve the host name");
+                    } else {
+                        onFailure(address, unreachable);
                     }
                 });
             }
@@ -376,9 +377,15 @@ public final class RouterIdentityVerifier {
     }
 
     /**
-     * Returns true if the host name did not resolve. Only that failure is logged here; a router that is merely down is not. gRPC's own
-     * logging of it is disabled, because it prints a stack trace for every attempt.
+     * Logs a host name that does not resolve, because gRPC's own logging of it is disabled. That is only a warning, because a container or
+     * a pod has no name until it runs. Other failures mean that the router is down, and are not logged here.
      */
+    void onFailure(String address, Throwable unreachable) {
+        if (isNameUnknown(unreachable)) {
+            logOnce(Level.WARN, address, "cannot resolve the host name");
+        }
+    }
+
     private static boolean isNameUnknown(Throwable unreachable) {
         Throwable cause = unreachable;
         while (cause != null && !(cause instanceof UnknownHostException)) {
@@ -388,8 +395,12 @@ public final class RouterIdentityVerifier {
     }
 
     private void logOnce(String address, String what) {
+        logOnce(Level.ERROR, address, what);
+    }
+
+    private void logOnce(Level level, String address, String what) {
         if (!what.equals(lastLogged.put(address, what))) {
-            LOGGER.error("at {}: {}", address, what);
+            LOGGER.atLevel(level).log("at {}: {}", address, what);
         }
     }
 

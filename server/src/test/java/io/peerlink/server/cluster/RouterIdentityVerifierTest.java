@@ -2,6 +2,9 @@ package io.peerlink.server.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import io.peerlink.protocol.v1.IntroduceResponse;
 import io.peerlink.protocol.v1.RouterIdentity;
 import io.peerlink.server.config.ConfigLoader;
@@ -12,6 +15,7 @@ import io.peerlink.server.identity.StartRefusedException;
 import io.peerlink.server.raft.RouterStatus;
 import io.peerlink.server.raft.Stubs;
 import java.io.IOException;
+import java.net.UnknownHostException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -22,6 +26,7 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.slf4j.LoggerFactory;
 
 final class RouterIdentityVerifierTest {
     private static final int OTHERS = 2;
@@ -178,6 +183,25 @@ final class RouterIdentityVerifierTest {
                 .matches(CompletableFuture::isCompletedExceptionally);
         assertThat(identityVerifier.clocks(status("", "n1"), Stubs.history("n1")))
                 .isEmpty();
+    }
+
+    @Test
+    void warnsOnceOfAHostNameThatDoesNotResolve() {
+        Logger logger = (Logger) LoggerFactory.getLogger(RouterIdentityVerifier.class);
+        ListAppender<ILoggingEvent> events = new ListAppender<>();
+        events.start();
+        logger.addAppender(events);
+        try {
+            identityVerifier.onFailure("n2:7401", new IOException(new UnknownHostException("n2")));
+            identityVerifier.onFailure("n2:7401", new IOException(new UnknownHostException("n2")));
+            identityVerifier.onFailure("n3:7401", new IOException("connection refused"));
+        } finally {
+            logger.detachAppender(events);
+        }
+
+        assertThat(events.list)
+                .extracting(event -> event.getLevel() + " " + event.getFormattedMessage())
+                .containsExactly("WARN at n2:7401: cannot resolve the host name");
     }
 
     private void verifyBothOthers() {
