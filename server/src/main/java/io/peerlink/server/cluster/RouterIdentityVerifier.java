@@ -29,7 +29,6 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.slf4j.event.Level;
 
 /**
  * Detects a router that has lost its data but kept its id, or that holds a history which the cluster has left.
@@ -381,8 +380,9 @@ public final class RouterIdentityVerifier {
      * a pod has no name until it runs. Other failures mean that the router is down, and are not logged here.
      */
     void onFailure(String address, Throwable unreachable) {
-        if (isNameUnknown(unreachable)) {
-            logOnce(Level.WARN, address, "cannot resolve the host name");
+        String what = "cannot resolve the host name";
+        if (isNameUnknown(unreachable) && isNewMessage(address, what)) {
+            LOGGER.warn("at {}: {}", address, what);
         }
     }
 
@@ -395,13 +395,14 @@ public final class RouterIdentityVerifier {
     }
 
     private void logOnce(String address, String what) {
-        logOnce(Level.ERROR, address, what);
+        if (isNewMessage(address, what)) {
+            LOGGER.error("at {}: {}", address, what);
+        }
     }
 
-    private void logOnce(Level level, String address, String what) {
-        if (!what.equals(lastLogged.put(address, what))) {
-            LOGGER.atLevel(level).log("at {}: {}", address, what);
-        }
+    /** Records a message about an address. Returns true if it differs from the previous one. */
+    private boolean isNewMessage(String address, String what) {
+        return !what.equals(lastLogged.put(address, what));
     }
 
     /** Returns the reason why another router of the same cluster rejects this one, if any. */
