@@ -35,6 +35,8 @@ export async function open(t, { url = urls[0], path = "", expected = /$^/, failO
   });
   t.after(async () => {
     await context.close();
+    // A test that has already failed does not report the failure of this hook.
+    errors.forEach((error) => console.error(`in the browser: ${error}`));
     assert.deepEqual(errors, []);
   });
   const page = await context.newPage();
