@@ -216,8 +216,20 @@ test("an operator sees backlogs, invites a peer, and locks and recovers a name",
   await page.getByText("This view is for operators").waitFor();
 });
 
+test("the console loads one script, because a proxy may open a connection for each", async (t) => {
+  const page = await openAsOperator(t);
+  await view(page, "Queues");
+
+  const loaded = await page.evaluate(() => performance.getEntriesByType("resource").map(({ name }) => name));
+  assert.equal(loaded.filter((name) => name.endsWith(".js")).length, 1);
+});
+
 test("a poll that follows a sign-out sends no request", async (t) => {
   const page = await open(t);
+  const imports = { peerlink: "/console/peerlink/index.js", "peerlink-chat/": "/console/peerlink-chat/", "htm/preact": "/console/vendor/preact.js" };
+  const body = `<script type="importmap">${JSON.stringify({ imports })}</script><link rel="icon" href="/console/logo.svg">`;
+  await page.route("**/modules.html", (route) => route.fulfill({ contentType: "text/html", body }));
+  await page.goto(`${urls[0]}/modules.html`);
   const requests = [];
   page.on("request", (request) => requests.push(new URL(request.url()).pathname));
 

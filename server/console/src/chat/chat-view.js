@@ -9,7 +9,7 @@ import { SignIn } from "./sign-in.js";
 /** @import { ChatSession } from "peerlink-chat/model/session.js" */
 /** @import { Accounts } from "./accounts.js" */
 
-const STYLE_URLS = [import.meta.resolve("peerlink-chat/chat.css"), import.meta.resolve("../css/chat.css")];
+const STYLE_URLS = ["console/peerlink-chat/chat.css", "console/css/chat.css"];
 /** @type {CSSStyleSheet[]} */
 let styles = [];
 

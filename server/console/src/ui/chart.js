@@ -1,5 +1,5 @@
 import { html, useEffect, useRef } from "htm/preact";
-import uPlot from "uplot";
+import { default as uPlot } from "uplot";
 import { clockWithSeconds, compact, number } from "../lib/format.js";
 
 /** @typedef {{label: string, values: (number | null)[]}} Series */

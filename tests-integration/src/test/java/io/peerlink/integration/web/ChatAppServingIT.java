@@ -61,6 +61,6 @@ final class ChatAppServingIT {
     void theSettingRemovesTheAppAndKeepsTheConsole() throws Exception {
         get(WITHOUT_APP, "/chat/").expect(404);
         get(WITHOUT_APP, "/chat/element.js").expect(404);
-        get(WITHOUT_APP, "/console/peerlink-chat/shell.js").expect(200);
+        get(WITHOUT_APP, "/console/main.bundle.js").expect(200);
     }
 }

@@ -17,11 +17,8 @@ import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.MessageDigest;
-import java.util.Base64;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -61,22 +58,17 @@ final class ConsoleServingIT {
     }
 
     @Test
-    void thePageHasAPolicyThatAllowsOnlyItsImportMapAndTheRouters() throws Exception {
+    void thePageHasAPolicyThatAllowsOnlyItsOwnFilesAndTheRouters() throws Exception {
         HttpResponse<String> page = request("GET", "/");
         String html = Files.readString(PAGE);
-        String start = "<script type=\"importmap\">";
-        int from = html.indexOf(start) + start.length();
-        byte[] importMap = html.substring(from, html.indexOf("</script>", from)).getBytes(StandardCharsets.UTF_8);
-        String hash = Base64.getEncoder()
-                .encodeToString(MessageDigest.getInstance("SHA-256").digest(importMap));
         String routers =
                 urls.stream().map(url -> url + " " + url.replace("http", "ws")).collect(Collectors.joining(" "));
 
         assertThat(page.body()).isEqualTo(html);
         assertThat(header(page, "Content-Type")).isEqualTo("text/html; charset=utf-8");
         assertThat(header(page, "Content-Security-Policy"))
-                .isEqualTo("default-src 'none'; script-src 'self' 'sha256-" + hash
-                        + "'; style-src 'self'; img-src 'self' blob:; manifest-src 'self'; connect-src 'self' "
+                .isEqualTo("default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' blob:;"
+                        + " manifest-src 'self'; connect-src 'self' "
                         + routers
                         + "; base-uri 'none'; form-action 'none'; frame-ancestors 'none'");
         assertThat(header(page, "X-Content-Type-Options")).isEqualTo("nosniff");

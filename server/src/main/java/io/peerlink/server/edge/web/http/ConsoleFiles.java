@@ -25,18 +25,29 @@ import java.util.zip.GZIPOutputStream;
 public final class ConsoleFiles {
     private static final String ROOT = "/io/peerlink/server/console/";
     private static final String PAGE = ROOT + "src/index.html";
+    private static final String SCRIPT = ROOT + "src/main.bundle.js";
     private static final String UPLOT = "/META-INF/resources/webjars/uplot/1.6.30/dist/";
 
     private static final String CHAT = ROOT + "chat/";
-    /** The console imports the app's modules one by one, from this directory. */
+    /** The console's name for the app's directory. */
     private static final String CHAT_MODULES = "peerlink-chat/";
 
     private static final String CHAT_PAGE = CHAT + "index.html";
-    /** It stands for the app's script, which is linked from its modules. */
     private static final String CHAT_SCRIPT = CHAT + "element.bundle.js";
 
     private static final String PREACT = "/META-INF/resources/_static/htm/3.1.1/preact/standalone.module.js";
     private static final String MARKED = "/META-INF/resources/webjars/marked/18.1.3/lib/marked.esm.js";
+
+    /** The entry module of each script that is linked on its first request. */
+    private static final Map<String, String> ENTRIES =
+            Map.of(SCRIPT, ROOT + "src/main.js", CHAT_SCRIPT, CHAT + "element.js");
+
+    private static final Map<String, String> PACKAGES = Map.ofEntries(
+            Map.entry("peerlink", ROOT + "peerlink/index.js"),
+            Map.entry(CHAT_MODULES, CHAT),
+            Map.entry("htm/preact", PREACT),
+            Map.entry("marked", MARKED),
+            Map.entry("uplot", UPLOT + "uPlot.esm.js"));
 
     private static final Map<String, String> CHAT_FILES = Map.of(
             "/chat/", CHAT_PAGE,
@@ -68,9 +79,6 @@ public final class ConsoleFiles {
 
     /** A directory name cannot contain a dot, and nothing is percent-decoded, so no path can leave its root. */
     private static final Pattern ASSET = Pattern.compile("/console/((?:[\\w-]+/){0,8}[\\w-][\\w.-]*\\.(?:js|css|svg))");
-
-    private static final Pattern IMPORT_MAP =
-            Pattern.compile("<script type=\"importmap\">(.*?)</script>", Pattern.DOTALL);
 
     /** A content security policy has no syntax for other hosts, such as IPv6 addresses. */
     private static final Pattern POLICY_SOURCE = Pattern.compile("https?://[a-z0-9.-]+(:[0-9]+)?");
@@ -112,7 +120,8 @@ public final class ConsoleFiles {
 
     /** Reads a resource into the cache. It blocks, so do not call it on an event loop. */
     Optional<Content> load(String resource) throws IOException {
-        Optional<ByteString> found = resource.equals(CHAT_SCRIPT) ? Optional.of(chatScript()) : read(resource);
+        String entry = ENTRIES.get(resource);
+        Optional<ByteString> found = entry == null ? read(resource) : Optional.of(link(entry));
         if (found.isEmpty()) {
             return Optional.empty();
         }
@@ -127,17 +136,15 @@ public final class ConsoleFiles {
                 gzipped.toByteString(),
                 Objects.requireNonNull(CONTENT_TYPES.get(resource.substring(resource.lastIndexOf('.') + 1))),
                 "\"" + sha256(bytes) + "\"",
-                isPage ? Optional.of(policy(bytes.toStringUtf8())) : Optional.empty());
+                isPage ? Optional.of(policy()) : Optional.empty());
         cache.put(resource, content);
         return Optional.of(content);
     }
 
-    private static ByteString chatScript() throws IOException {
-        Map<String, String> packages =
-                Map.of("peerlink", ROOT + "peerlink/index.js", "htm/preact", PREACT, "marked", MARKED);
+    private static ByteString link(String entry) throws IOException {
         return ByteString.copyFromUtf8(ModuleBundle.of(
-                CHAT + "element.js",
-                packages,
+                entry,
+                PACKAGES,
                 path -> read(path)
                         .orElseThrow(() -> new FileNotFoundException(path))
                         .toStringUtf8()));
@@ -149,16 +156,13 @@ public final class ConsoleFiles {
         }
     }
 
-    private String policy(String page) {
-        // An HTML parser normalizes line ends before the browser hashes a script.
-        Matcher importMap = IMPORT_MAP.matcher(page.replace("\r\n", "\n"));
-        String script = importMap.find() ? " 'sha256-" + sha256(ByteString.copyFromUtf8(importMap.group(1))) + "'" : "";
+    private String policy() {
         String routers = urls.stream()
                 .filter(POLICY_SOURCE.asMatchPredicate())
                 .map(url -> " " + url + " " + url.replaceFirst("^http", "ws"))
                 .collect(Collectors.joining());
-        return "default-src 'none'; script-src 'self'" + script
-                + "; style-src 'self'; img-src 'self' blob:; manifest-src 'self'; connect-src 'self'" + routers
+        return "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' blob:;"
+                + " manifest-src 'self'; connect-src 'self'" + routers
                 + "; base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
     }
 

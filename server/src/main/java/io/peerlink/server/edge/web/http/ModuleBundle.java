@@ -13,8 +13,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Joins ES modules into one script, so that a phone loads the chat app with one request, and never mixes the files of two versions. Each
- * module becomes a function that returns its exports.
+ * Joins ES modules into one script, so that a browser loads the chat app or the console with one request, and never mixes the files of two
+ * versions. Each module becomes a function that returns its exports.
  *
  * <p>It links only the project's own style: named imports and exports at the start of a line, without cycles. Anything else fails, so the
  * first test that loads the app shows it.
@@ -28,7 +28,7 @@ final class ModuleBundle {
     private static final Pattern EXPORT_LIST = Pattern.compile("\\bexport ?\\{([^}]*)};");
 
     private static final Pattern UNSUPPORTED = Pattern.compile("^(import|export)\\b.*", Pattern.MULTILINE);
-    /** The type annotations are a third of the source. */
+    /** The type annotations are a third of the source. Copyright notices stay. */
     private static final Pattern COMMENT =
             Pattern.compile("^ *+//.*+\\n|/\\*\\*\\s[^*]*+(?:\\*(?!/)[^*]*+)*+\\*/", Pattern.MULTILINE);
 
@@ -48,7 +48,7 @@ final class ModuleBundle {
         this.packages = packages;
     }
 
-    /** @param packages the paths of the modules that are imported by name */
+    /** @param packages the paths of the modules that are imported by name; a name that ends with a slash maps a directory */
     static String of(String entry, Map<String, String> packages, Source source) throws IOException {
         ModuleBundle bundle = new ModuleBundle(source, packages);
         bundle.link(entry);
@@ -66,11 +66,10 @@ final class ModuleBundle {
         }
         List<String> exports = new ArrayList<>();
         StringBuilder linked = new StringBuilder();
-        Matcher link = LINK.matcher(
-                COMMENT.matcher(source.read(path).replace("\r\n", "\n")).replaceAll(""));
+        Matcher link = LINK.matcher(COMMENT.matcher(source.read(path).replace("\r\n", "\n"))
+                .replaceAll(comment -> comment.group().contains("Copyright") ? "$0" : ""));
         while (link.find()) {
-            String module = link(packages.getOrDefault(
-                    link.group(3), URI.create(path).resolve(link.group(3)).getPath()));
+            String module = link(resolve(link.group(3), path));
             String imports = "const {" + link.group(2).replace(" as ", ": ") + "} = " + module + ";";
             link.appendReplacement(linked, Matcher.quoteReplacement(imports));
             if (link.group(1).equals("export")) {
@@ -94,6 +93,15 @@ final class ModuleBundle {
         script.append("\nreturn { " + String.join(", ", exports) + " };\n})();\n");
         variables.put(path, variable);
         return variable;
+    }
+
+    private String resolve(String specifier, String importer) {
+        int name = specifier.indexOf('/') + 1;
+        String directory = packages.get(specifier.substring(0, name));
+        return directory != null
+                ? directory + specifier.substring(name)
+                : packages.getOrDefault(
+                        specifier, URI.create(importer).resolve(specifier).getPath());
     }
 
     private static Stream<String> names(String list) {

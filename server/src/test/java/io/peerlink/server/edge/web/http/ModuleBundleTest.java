@@ -14,7 +14,9 @@ final class ModuleBundleTest {
     private static String link(String entry, String other) throws IOException {
         Map<String, String> files = Map.of("/app/main.js", entry, "/lib/other.js", other);
         return ModuleBundle.of(
-                "/app/main.js", Map.of("other", "/lib/other.js"), path -> Objects.requireNonNull(files.get(path)));
+                "/app/main.js",
+                Map.of("other", "/lib/other.js", "shared/", "/lib/"),
+                path -> Objects.requireNonNull(files.get(path)));
     }
 
     @Test
@@ -26,6 +28,18 @@ final class ModuleBundleTest {
         assertThat(script).isEqualToIgnoringWhitespace("""
                 const module$0 = (() => { const a = 1; var x="/*"; return { a, c: x }; })();
                 const module$1 = (() => { const { a: b } = module$0; const { c } = module$0; return { c }; })();
+                """);
+    }
+
+    @Test
+    void aLibraryInAMappedDirectoryKeepsItsCopyrightNotice() throws IOException {
+        String script = link(
+                "import { default as plot } from \"shared/other.js\";",
+                "/**\n* Copyright $1\n*/\nconst a = 1;\nexport { a as default };");
+
+        assertThat(script).isEqualToIgnoringWhitespace("""
+                const module$0 = (() => { /** * Copyright $1 */ const a = 1; return { default: a }; })();
+                const module$1 = (() => { const { default: plot } = module$0; return { }; })();
                 """);
     }
 
