@@ -108,6 +108,22 @@ final class FollowedThreadTest {
     }
 
     @Test
+    void membershipWithoutMessagesHidesNothingOfAnEarlierOne() {
+        scenario.execute("carol", Commands.joinGroup(TEAM));
+        scenario.execute("bob", reply(TEAM, 1));
+        scenario.execute("carol", Commands.leaveGroup(TEAM));
+        scenario.execute("bob", reply(TEAM, 1));
+        scenario.execute("carol", Commands.joinGroup(TEAM), Commands.leaveGroup(TEAM));
+        scenario.execute("bob", reply(TEAM, 1));
+
+        assertThat(RoomCommands.sequences(scenario, "carol", TEAM, Filter.WITHOUT_REPLIES))
+                .containsExactly(1L);
+        TimelineView timelines = scenario.view().timelines();
+        assertThat(timelines.readers(List.of("carol"), TEAM, 2, 4)).containsExactly("carol");
+        assertThat(timelines.readers(List.of("carol"), TEAM, 3, 4)).isEmpty();
+    }
+
+    @Test
     void outsiderLearnsNothingOfAThread() {
         scenario.execute("bob", reply(TEAM, 1));
 

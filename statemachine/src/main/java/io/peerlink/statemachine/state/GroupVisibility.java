@@ -67,7 +67,16 @@ public final class GroupVisibility {
     /** Returns true if the viewer's history covers one of the sequences {@code first..last}. */
     public static boolean canRead(Rows rows, String conversation, String viewer, long first, long last) {
         Interval visible = latestVisible(rows, conversation, viewer, last);
-        return visible != null && !visible.clip(first, last).isEmpty();
+        if (visible == null || !visible.isEmpty() || visible.last() < first) {
+            return visible != null && !visible.clip(first, last).isEmpty();
+        }
+        // Nothing was sent during that membership, but an earlier one may cover a part of the range.
+        boolean[] found = {false};
+        Entitlements.walk(rows, conversation, viewer, new Interval(first, visible.last()), part -> {
+            found[0] = true;
+            return false;
+        });
+        return found[0];
     }
 
     /** Returns true if the peer received this sender's message, or can read it in a channel. */
