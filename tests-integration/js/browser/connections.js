@@ -6,7 +6,7 @@ import { newToken, open, program } from "./support.js";
 /** Leaves eight requests and eight idle workers waiting, spread over two clients of one page. */
 async function occupy(page, token) {
   await page.evaluate(async (token) => {
-    const { connect } = await import("peerlink");
+    const { connect } = await import("/console/peerlink/index.js");
     globalThis.clients = [await connect({ url: location.origin, token }), await connect({ url: location.origin, token })];
     for (const client of globalThis.clients) {
       for (let count = 0; count < 4; count++) {
