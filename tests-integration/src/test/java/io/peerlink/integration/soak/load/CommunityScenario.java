@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** A member watches channels, writes threads with mentions in each kind of room, and is erased. */
+/** A member signs in, watches channels, writes threads with mentions in each kind of room, and is erased. */
 final class CommunityScenario {
     private static final Duration LIMIT = Duration.ofMinutes(1);
 
@@ -31,6 +31,7 @@ final class CommunityScenario {
         String topic = "topic-" + round;
         String pair = "pair-" + round;
         try {
+            signIn(member);
             create(topic, "channel", member);
             create(pair, "pair", member);
             backEnd.put(Residents.ISSUER + "/groups/" + Residents.TOWN, Map.of("members", List.of(member.name())));
@@ -55,6 +56,22 @@ final class CommunityScenario {
                 backEnd.delete(ending.get((int) ((round + step) % ending.size())));
             }
         }
+    }
+
+    /** The sign-in and the device's link must end with the member. Nobody uses the link for new users, so it expires. */
+    private void signIn(Actor member) {
+        Api anonymous = new Api(residents.router(round), "");
+        String secret = anonymous
+                .post("sign-in-links", Map.of("issuer", "shop", "subjects", List.of(member.name())))
+                .getAsJsonArray("links")
+                .get(0)
+                .getAsJsonObject()
+                .get("secret")
+                .getAsString();
+        String token =
+                anonymous.post("sign-ins", Map.of("link", secret)).get("token").getAsString();
+        new Api(member.router(), token).post("me/sign-in-links");
+        anonymous.post("sign-in-links", Map.of("issuer", "shop", "new_users", 1, "ttl", "1m"));
     }
 
     private void create(String room, String kind, Actor member) {

@@ -43,7 +43,8 @@ public final class Load implements Closeable {
 
     /** Returns the settings that the load needs on each router. */
     public String config() {
-        return issuer.config("sends-per-minute = 6000") + "\nwebhooks.allow = [\"" + endpoint.url() + "\"]\n";
+        return issuer.config("sends-per-minute = 6000, sign-in {}") + "\nwebhooks.allow = [\"" + endpoint.url()
+                + "\"]\n";
     }
 
     public void start(LocalCluster cluster, Duration pace) {
