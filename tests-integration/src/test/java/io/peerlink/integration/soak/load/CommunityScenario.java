@@ -60,18 +60,17 @@ final class CommunityScenario {
 
     /** The sign-in and the device's link must end with the member. Nobody uses the link for new users, so it expires. */
     private void signIn(Actor member) {
-        Api anonymous = new Api(residents.router(round), "");
-        String secret = anonymous
-                .post("sign-in-links", Map.of("issuer", "shop", "subjects", List.of(member.name())))
+        Api operator = new Api(residents.router(round), "");
+        String secret = operator.post("sign-in-links", Map.of("issuer", "shop", "subjects", List.of(member.name())))
                 .getAsJsonArray("links")
                 .get(0)
                 .getAsJsonObject()
                 .get("secret")
                 .getAsString();
         String token =
-                anonymous.post("sign-ins", Map.of("link", secret)).get("token").getAsString();
+                operator.post("sign-ins", Map.of("link", secret)).get("token").getAsString();
         new Api(member.router(), token).post("me/sign-in-links");
-        anonymous.post("sign-in-links", Map.of("issuer", "shop", "new_users", 1, "ttl", "1m"));
+        operator.post("sign-in-links", Map.of("issuer", "shop", "new_users", 1, "ttl", "1m"));
     }
 
     private void create(String room, String kind, Actor member) {
