@@ -4,7 +4,7 @@
 
   <groupId>io.peerlink</groupId>
   <artifactId>peerlink</artifactId>
-  <version>0.8.0</version>
+  <version>0.9.0</version>
   <packaging>pom</packaging>
   <name>PeerLink</name>
   <description>A self-hosted, Raft-replicated message router with durable per-recipient receipts</description>

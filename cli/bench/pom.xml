@@ -4,7 +4,7 @@
   <parent>
     <groupId>io.peerlink</groupId>
     <artifactId>peerlink</artifactId>
-    <version>0.8.0</version>
+    <version>0.9.0</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>peerlink-bench</artifactId>

@@ -6,7 +6,7 @@
   <version>1</version>
   <properties>
     <boot.version>4.2.1</boot.version>
-    <peerlink.version>0.8.0</peerlink.version>
+    <peerlink.version>0.9.0</peerlink.version>
     <peerlink.client>peerlink-client</peerlink.client>
     <maven.compiler.release>25</maven.compiler.release>
     <maven.compiler.parameters>true</maven.compiler.parameters>

@@ -21,7 +21,7 @@ import { backoff } from "./time.js";
  * @property {(error: PeerLinkError) => void} failed reconnecting cannot help
  */
 
-const AGENT = "peerlink-js/0.8.0";
+const AGENT = "peerlink-js/0.9.0";
 /** In the agent, it asks the router to split long frames, because a WebSocket reports only whole messages. */
 const PIECES = "pieces/1";
 const [MORE, LAST] = ["+", "."];
