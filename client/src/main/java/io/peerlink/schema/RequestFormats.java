@@ -15,7 +15,7 @@ import java.util.Map;
  */
 public final class RequestFormats {
     /** No declaration names a higher format. */
-    public static final int NEWEST = 19;
+    public static final int NEWEST = 20;
 
     private RequestFormats() {}
 

@@ -44,8 +44,11 @@ public final class Formats {
     /** The format of version 0.8. It adds followed threads, topics and sign-ins, records the configured retentions, erases dropped mentions, and gives places in a room for two. */
     public static final int VERSION_0_8 = 19;
 
+    /** The format of version 0.9. */
+    public static final int VERSION_0_9 = 20;
+
     /** The highest log format that this version reads and writes. */
-    public static final int NEWEST = VERSION_0_8;
+    public static final int NEWEST = VERSION_0_9;
 
     private static final int BASELINE_TABLES = 3;
     private static final int SESSION_DELIVERY_TABLES = 4;
@@ -57,6 +60,7 @@ public final class Formats {
     private static final int VERSION_0_6_TABLES = 10;
     private static final int VERSION_0_7_TABLES = 11;
     private static final int VERSION_0_8_TABLES = 12;
+    private static final int VERSION_0_9_TABLES = 13;
 
     private Formats() {}
 
@@ -142,6 +146,9 @@ public final class Formats {
 
     /** Returns the table format that corresponds to a cluster format. */
     public static int tables(int clusterFormat) {
+        if (clusterFormat >= VERSION_0_9) {
+            return VERSION_0_9_TABLES;
+        }
         if (clusterFormat >= VERSION_0_8) {
             return VERSION_0_8_TABLES;
         }

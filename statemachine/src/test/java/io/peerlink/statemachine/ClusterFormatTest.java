@@ -41,7 +41,7 @@ final class ClusterFormatTest {
             checkpoint = prepare(scenario, directory);
         }
 
-        assertThat(checkpoint.format()).isEqualTo(12);
+        assertThat(checkpoint.format()).isEqualTo(13);
         try (StateMachine reopened = StateMachine.open(directory.resolve("reopened"), checkpoint)) {
             assertThat(reopened.view().clusterFormat()).isEqualTo(Formats.NEWEST);
         }
