@@ -120,10 +120,10 @@ public record ServerConfig(
         return listsOperators() || declaresProxy() || listensBeyondLoopback();
     }
 
-    /** Returns the registration mode with AUTO resolved. Resolves host names, so do not call it on an event loop. */
+    /** Returns the registration mode with AUTO resolved for a client that no proxy forwards. Resolves host names, so do not call it on an event loop. */
     public Registration registration() {
         return switch (access.registration()) {
-            case AUTO -> listensBeyondLoopback() ? Registration.INVITE : Registration.OPEN;
+            case AUTO -> listensBeyondLoopback() || declaresProxy() ? Registration.INVITE : Registration.OPEN;
             case OPEN, INVITE, CLOSED -> access.registration();
         };
     }

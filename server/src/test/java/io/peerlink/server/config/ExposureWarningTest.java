@@ -21,10 +21,14 @@ final class ExposureWarningTest {
         ServerConfig config = load(Map.of(variable, value, "PEERLINK_DEVELOPMENT", "true", "PEERLINK_WEB_PORT", "1"));
 
         assertThat(config.needsOperator()).isTrue();
-        assertThat(problems(config))
-                .satisfiesExactly(
-                        first -> assertThat(first).contains("registration is open"),
-                        second -> assertThat(second).contains("needs an operator"));
+        assertThat(config.registration()).isEqualTo(ServerConfig.Registration.INVITE);
+        assertThat(problems(config)).singleElement().asString().contains("needs an operator");
+    }
+
+    @Test
+    void openRegistrationBehindAProxyIsReported() {
+        assertThat(problems(load(Map.of("PEERLINK_WEB_HOSTS", "[chat]", "PEERLINK_ACCESS_REGISTRATION", "open"))))
+                .anyMatch(problem -> problem.contains("registration is open"));
     }
 
     @Test

@@ -92,6 +92,7 @@ final class LoadBalancerIT {
             .withTls()
             .withWeb()
             .operatedBy(OPERATOR)
+            .with("access.registration = open")
             .with("connections { trusted-proxies = [\"127.0.0.1\"], proxy-protocol = true }")
             .with("limits.registrations-per-second = 1");
 

@@ -39,6 +39,7 @@ final class NginxIT {
             .withTls()
             .operatedBy(Identity.generate("olive"))
             .withWeb()
+            .with("access.registration = open")
             .with("connections.trusted-proxies = [\"127.0.0.1\"]")
             .with("limits.body-bytes = 1 MiB");
 

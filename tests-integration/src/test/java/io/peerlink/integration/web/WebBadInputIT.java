@@ -29,6 +29,7 @@ final class WebBadInputIT {
             .withWeb()
             .operatedBy(Identity.generate("operator"))
             .with("limits.body-bytes = 1 KiB")
+            .with("access.registration = open")
             .with("web { origins = [\"https://App.example.com:443/\"], hosts = [chat.example.com] }");
 
     private final LocalRouter router = CLUSTER.routers().get(0);
