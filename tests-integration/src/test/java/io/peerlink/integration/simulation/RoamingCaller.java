@@ -166,6 +166,7 @@ final class RoamingCaller {
                 apiToken,
                 ByteString.EMPTY,
                 null,
+                false,
                 ByteString.EMPTY,
                 peer -> {},
                 new CompletableFuture<>());

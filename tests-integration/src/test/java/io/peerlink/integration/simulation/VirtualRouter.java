@@ -129,7 +129,7 @@ final class VirtualRouter {
         network.listen(
                 replica.address(),
                 process,
-                new GrpcServices(api, api, context.limits().connections()).definitions());
+                new GrpcServices(context.config(), api, api, context.limits().connections()).definitions());
     }
 
     VirtualProcess process() {

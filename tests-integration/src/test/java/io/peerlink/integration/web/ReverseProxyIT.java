@@ -39,6 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class ReverseProxyIT {
     private static final int WEB_PORT = LocalPorts.reserve();
     private static final String TRUSTED = "connections.trusted-proxies = [\"127.0.0.1\"]";
+    private static final String OPEN = "access.registration = open";
     /** The tests put each request's client address in this header, so that they need no additional source addresses. */
     private static final String CLIENT = "X-Test-Client";
 
@@ -61,8 +62,15 @@ final class ReverseProxyIT {
     }
 
     @Test
+    void aProxyThatLeavesNoTraceGivesNoRegistration() throws IOException {
+        restartWith();
+
+        nginx("proxy_http_version 1.1;").post("/v1/peers", "{'name':'eve'}").expect(403, "INVITE_NEEDED");
+    }
+
+    @Test
     void anUndeclaredProxyGivesNoAdministration() throws IOException {
-        LocalRouter router = restartWith();
+        LocalRouter router = restartWith(OPEN);
         WebClient outsider = nginx("");
         WebClient bob = outsider.register("bob");
 
@@ -89,7 +97,7 @@ final class ReverseProxyIT {
 
     @Test
     void aDeclaredProxyMakesEveryPortNeedAnOperator() throws IOException {
-        LocalRouter router = restartWith(TRUSTED, "connections.proxy-protocol = true");
+        LocalRouter router = restartWith(OPEN, TRUSTED, "connections.proxy-protocol = true");
         String proxy = haproxy("""
                 mode tcp
                 server n1 %s send-proxy-v2
@@ -103,7 +111,7 @@ final class ReverseProxyIT {
 
     @Test
     void limitsPerAddressApplyToTheForwardedAddress() throws IOException {
-        restartWith(TRUSTED, "connections { unattached-per-minute = 30, per-address = 5, new-per-second = 5 }");
+        restartWith(OPEN, TRUSTED, "connections { unattached-per-minute = 30, per-address = 5, new-per-second = 5 }");
         WebClient web = nginx(FORWARD);
         WebClient ann = web.register("ann");
 
@@ -130,7 +138,7 @@ final class ReverseProxyIT {
 
     @Test
     void recipientsDrainTheBacklogBelowTheDiskFloor() throws IOException {
-        restartWith();
+        restartWith(OPEN);
         WebClient direct = client("127.0.0.1:" + WEB_PORT);
         String token = direct.register("dora").token();
         direct.as(token).send("dora", "waiting").expect(201);

@@ -56,7 +56,8 @@ public final class TokenHandler {
         this.admission = writes.admission();
     }
 
-    public CompletableFuture<CreateTokenResponse> register(RegisterRequest request, @Nullable SocketAddress remote) {
+    public CompletableFuture<CreateTokenResponse> register(
+            RegisterRequest request, @Nullable SocketAddress remote, boolean proxied) {
         String name = Names.canonical(request.getName())
                 .orElseThrow(() -> new RouterException(mapper.error(Rejection.BAD_NAME)));
         admission.admitRegistration(remote);
@@ -64,7 +65,10 @@ public final class TokenHandler {
         ByteString salt = ApiTokens.newSalt(random);
         // Without a key, the salt is not stored, so it is the token's secret.
         Command command = TokenMapper.register(
-                mapper.registration(name, request.getInviteCodeBytes()), ApiTokens.derive(name, key, salt), key, salt);
+                mapper.registration(name, request.getInviteCodeBytes(), proxied),
+                ApiTokens.derive(name, key, salt),
+                key,
+                salt);
         return issue(
                 created -> ApiTokens.derive(name, key, created.firstSalt().isEmpty() ? salt : created.firstSalt()),
                 UnaryAdmission.REGISTRATIONS,

@@ -11,6 +11,7 @@ import com.google.protobuf.Message;
  * @param bearerToken not yet verified; empty if the client sent none
  * @param channelBinding the SHA-256 hash of the router's certificate on this connection; empty without TLS
  * @param from the client's address, for the audit log
+ * @param proxied whether the client may be behind a proxy
  * @param relayedBy the router that issued and redeemed the proof's challenge, if it is not this one; otherwise empty
  * @param localOperator whether that router has verified the caller as its local operator
  * @param readOnly whether the call changes nothing and reveals no message bodies, so that a read-only operator may make it
@@ -23,6 +24,7 @@ public record OperatorCall<Q extends Message>(
         String bearerToken,
         ByteString channelBinding,
         String from,
+        boolean proxied,
         String relayedBy,
         boolean localOperator,
         boolean readOnly,

@@ -218,7 +218,7 @@ public final class OperatorGate {
         if (call.proof().isEmpty() && !call.bearerToken().isEmpty()) {
             return tokens.verify(call.bearerToken(), System.currentTimeMillis());
         }
-        if (!proofNeeded) {
+        if (!proofNeeded && !call.proxied()) {
             return new Operator(ServerConfig.NO_OPERATOR, ByteString.EMPTY, false);
         }
         if (call.proof().isEmpty()) {

@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param bearerToken the token from the {@code Authorization} header
  * @param operatorProof a serialized {@code OperatorProof}, not yet verified
  * @param remote the client's address and port; null if there is no socket
+ * @param proxied whether the client may be behind a proxy, so that a loopback address does not make it local
  * @param channelBinding the SHA-256 hash of the router's certificate on the client's connection; empty without TLS
  * @param onAuthenticated gets the peer's name, on any thread, once its credential is verified and before the result
  *     completes, even if the call then fails
@@ -26,6 +27,7 @@ public record CallContext(
         String bearerToken,
         ByteString operatorProof,
         @Nullable SocketAddress remote,
+        boolean proxied,
         ByteString channelBinding,
         Consumer<String> onAuthenticated,
         CompletableFuture<Void> closed,
@@ -37,10 +39,21 @@ public record CallContext(
             String bearerToken,
             ByteString operatorProof,
             @Nullable SocketAddress remote,
+            boolean proxied,
             ByteString channelBinding,
             Consumer<String> onAuthenticated,
             CompletableFuture<Void> closed) {
-        this(sessionToken, bearerToken, operatorProof, remote, channelBinding, onAuthenticated, closed, "", false);
+        this(
+                sessionToken,
+                bearerToken,
+                operatorProof,
+                remote,
+                proxied,
+                channelBinding,
+                onAuthenticated,
+                closed,
+                "",
+                false);
     }
 
     CallContext withoutOperatorProof() {
@@ -49,6 +62,7 @@ public record CallContext(
                 bearerToken,
                 ByteString.EMPTY,
                 remote,
+                proxied,
                 channelBinding,
                 onAuthenticated,
                 closed,
@@ -59,7 +73,7 @@ public record CallContext(
     /** Replaces the token, which must not leave this router. */
     CallContext asLocalOperator() {
         return new CallContext(
-                "", "", ByteString.EMPTY, remote, channelBinding, onAuthenticated, closed, relayedBy, true);
+                "", "", ByteString.EMPTY, remote, proxied, channelBinding, onAuthenticated, closed, relayedBy, true);
     }
 
     /** Omits the credentials. */

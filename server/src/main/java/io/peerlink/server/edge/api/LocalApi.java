@@ -228,7 +228,7 @@ public final class LocalApi implements ClientApi, BackupApi {
         peer(
                 Operations.ROTATE_KEY,
                 (caller, request, call) -> accounts.rotateKey(caller, call.sessionToken(), request));
-        open(Operations.REGISTER, (request, call) -> tokens.register(request, call.remote()));
+        open(Operations.REGISTER, (request, call) -> tokens.register(request, call.remote(), call.proxied()));
         peer(
                 Operations.GET_SELF,
                 (caller, request, call) -> CompletableFuture.completedFuture(PeerQueries.getSelf(caller)));
@@ -590,6 +590,7 @@ public final class LocalApi implements ClientApi, BackupApi {
                 call.bearerToken(),
                 call.channelBinding(),
                 String.valueOf(call.remote()),
+                call.proxied(),
                 call.relayedBy(),
                 call.localOperator(),
                 Operations.named(method)

@@ -10,6 +10,7 @@ import io.grpc.protobuf.services.HealthStatusManager;
 import io.grpc.protobuf.services.ProtoReflectionServiceV1;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.peerlink.protocol.v1.RouterGrpc;
+import io.peerlink.server.config.ServerConfig;
 import io.peerlink.server.config.ServerConfig.Connections;
 import io.peerlink.server.config.ServerConfig.HostPort;
 import io.peerlink.server.edge.api.AdapterContext;
@@ -95,7 +96,9 @@ public final class EdgeServer implements AutoCloseable {
                 .keepAliveTimeout(KEEP_ALIVE_TIMEOUT_SECONDS, TimeUnit.SECONDS)
                 .permitKeepAliveTime(KEEP_ALIVE_MIN_SECONDS, TimeUnit.SECONDS)
                 .permitKeepAliveWithoutCalls(true)
-                .addServices(services(api, backups, context.limits().connections()).stream()
+                .addServices(services(
+                                context.config(), api, backups, context.limits().connections())
+                        .stream()
                         .map(MalformedRequestHandler::wrap)
                         .toList());
         this.server = builder.build();
@@ -116,8 +119,10 @@ public final class EdgeServer implements AutoCloseable {
         return threads;
     }
 
-    private List<ServerServiceDefinition> services(ClientApi api, BackupApi backups, ConnectionLimiter limiter) {
-        List<ServerServiceDefinition> services = new ArrayList<>(new GrpcServices(api, backups, limiter).definitions());
+    private List<ServerServiceDefinition> services(
+            ServerConfig config, ClientApi api, BackupApi backups, ConnectionLimiter limiter) {
+        List<ServerServiceDefinition> services =
+                new ArrayList<>(new GrpcServices(config, api, backups, limiter).definitions());
         services.add(health.getHealthService().bindService());
         services.add(ProtoReflectionServiceV1.newInstance().bindService());
         return services;

@@ -28,11 +28,13 @@ import io.peerlink.protocol.v1.RouterGrpc;
 import io.peerlink.protocol.v1.SearchGrpc;
 import io.peerlink.protocol.v1.SignInsGrpc;
 import io.peerlink.protocol.v1.WebhooksGrpc;
+import io.peerlink.server.config.ServerConfig;
 import io.peerlink.server.edge.api.BackupApi;
 import io.peerlink.server.edge.api.CallContext;
 import io.peerlink.server.edge.api.ClientApi;
 import io.peerlink.server.edge.api.Operation;
 import io.peerlink.server.edge.api.Operations;
+import io.peerlink.server.edge.api.ProxySigns;
 import io.peerlink.server.edge.limits.ConnectionLimiter;
 import io.peerlink.server.edge.session.SessionCallbacks;
 import java.net.SocketAddress;
@@ -43,11 +45,13 @@ import org.jspecify.annotations.Nullable;
 
 /** Serves a {@link ClientApi} as gRPC services, without a port. The simulation serves them over its own network. */
 public final class GrpcServices {
+    private final ServerConfig config;
     private final ClientApi api;
     private final BackupApi backups;
     private final ConnectionLimiter connections;
 
-    public GrpcServices(ClientApi api, BackupApi backups, ConnectionLimiter connections) {
+    public GrpcServices(ServerConfig config, ClientApi api, BackupApi backups, ConnectionLimiter connections) {
+        this.config = config;
         this.api = api;
         this.backups = backups;
         this.connections = connections;
@@ -138,15 +142,15 @@ public final class GrpcServices {
 
     private ServerCall.Listener<ClientFrame> startSession(ServerCall<ClientFrame, RouterFrame> call, Metadata headers) {
         return ServerCalls.<ClientFrame, RouterFrame>asyncBidiStreamingCall(
-                        responses -> session(call, (ServerCallStreamObserver<RouterFrame>) responses))
+                        responses -> session(call, headers, (ServerCallStreamObserver<RouterFrame>) responses))
                 .startCall(call, headers);
     }
 
     private StreamObserver<ClientFrame> session(
-            ServerCall<?, ?> call, ServerCallStreamObserver<RouterFrame> responses) {
+            ServerCall<?, ?> call, Metadata headers, ServerCallStreamObserver<RouterFrame> responses) {
         responses.disableAutoRequest();
-        SessionCallbacks session = api.openSession(
-                GrpcSessionTransport.current(responses, remote(call), CallMetadata.channelBinding(call)));
+        SessionCallbacks session = api.openSession(GrpcSessionTransport.current(
+                responses, remote(call), isProxied(call, headers), CallMetadata.channelBinding(call)));
         responses.setOnReadyHandler(session::onWritable);
         responses.setOnCancelHandler(session::onClosed);
         // A call that the router ended, after Detach or with an error, is closed and not cancelled.
@@ -176,9 +180,15 @@ public final class GrpcServices {
                 CallMetadata.bearerToken(headers),
                 CallMetadata.operatorProof(headers),
                 remote,
+                isProxied(call, headers),
                 CallMetadata.channelBinding(call),
                 peer -> connections.attached(remote, peer),
                 new CompletableFuture<>());
+    }
+
+    private boolean isProxied(ServerCall<?, ?> call, Metadata headers) {
+        String authority = call.getAuthority();
+        return ProxySigns.inHeaders(headers.keys()) || (authority != null && ProxySigns.inAuthority(config, authority));
     }
 
     private @Nullable SocketAddress remote(ServerCall<?, ?> call) {

@@ -16,6 +16,7 @@ record GrpcSessionTransport(
         ServerCallStreamObserver<RouterFrame> call,
         Executor executor,
         @Nullable SocketAddress remoteAddress,
+        boolean isProxied,
         ByteString channelBinding)
         implements SessionTransport {
 
@@ -24,11 +25,15 @@ record GrpcSessionTransport(
      * simulation has no event loop, so its outcomes run directly.
      */
     static GrpcSessionTransport current(
-            ServerCallStreamObserver<RouterFrame> call, @Nullable SocketAddress remote, ByteString channelBinding) {
+            ServerCallStreamObserver<RouterFrame> call,
+            @Nullable SocketAddress remote,
+            boolean proxied,
+            ByteString channelBinding) {
         return new GrpcSessionTransport(
                 call,
                 Objects.requireNonNullElse(ThreadExecutorMap.currentExecutor(), OutcomeCallback.DIRECT),
                 remote,
+                proxied,
                 channelBinding);
     }
 

@@ -71,6 +71,7 @@ import java.util.function.Supplier;
 public final class FrameMapper {
     private final RequestMapper requestMapper;
     private final Admission admission;
+    private final Admission proxiedAdmission;
     private final ChatMapper chat;
     private final ImportMapper imports;
     private final RoomRights rooms;
@@ -103,6 +104,9 @@ public final class FrameMapper {
             case AUTO, INVITE -> Admission.ADMISSION_INVITED;
             case CLOSED -> Admission.ADMISSION_NOBODY;
         };
+        this.proxiedAdmission = config.access().registration() == ServerConfig.Registration.AUTO
+                ? Admission.ADMISSION_INVITED
+                : admission;
     }
 
     public ChatMapper chat() {
@@ -130,17 +134,18 @@ public final class FrameMapper {
                 : Objects.requireNonNull(errors.get(rejection));
     }
 
-    public Command registerPeer(String name, Attach attach) {
+    public Command registerPeer(String name, Attach attach, boolean proxied) {
         return Command.newBuilder()
-                .setRegisterPeer(registration(name, attach.getInviteCodeBytes()).setPublicKey(attach.getPublicKey()))
+                .setRegisterPeer(
+                        registration(name, attach.getInviteCodeBytes(), proxied).setPublicKey(attach.getPublicKey()))
                 .build();
     }
 
     /** Builds the part of a registration that keys and tokens share. */
-    public RegisterPeer.Builder registration(String name, ByteString inviteCode) {
+    public RegisterPeer.Builder registration(String name, ByteString inviteCode, boolean proxied) {
         return RegisterPeer.newBuilder()
                 .setName(name)
-                .setAdmission(admission)
+                .setAdmission(proxied ? proxiedAdmission : admission)
                 .setReserved(reserved.test(name))
                 .setInvite(inviteCode.isEmpty() ? ByteString.EMPTY : Signatures.sha256(inviteCode));
     }

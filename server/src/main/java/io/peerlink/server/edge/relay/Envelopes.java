@@ -47,6 +47,7 @@ public final class Envelopes {
 
     static byte[] call(ServerConfig config, String method, Message request, CallContext caller) {
         return of(open(config, method, request, caller.remote(), caller.channelBinding())
+                .setProxied(caller.proxied())
                 .setSessionToken(caller.sessionToken())
                 .setBearerToken(caller.bearerToken())
                 .setOperatorProof(caller.operatorProof())

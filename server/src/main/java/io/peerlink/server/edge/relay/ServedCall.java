@@ -39,6 +39,7 @@ final class ServedCall implements Served {
                 open.getBearerToken(),
                 open.getOperatorProof(),
                 Envelopes.clientAddress(open),
+                open.getProxied(),
                 open.getChannelBinding(),
                 peer -> tunnel.send(
                         Envelope.newBuilder().setAuthenticated(peer).build().toByteArray()),

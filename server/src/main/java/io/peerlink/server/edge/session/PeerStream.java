@@ -54,6 +54,7 @@ public final class PeerStream implements SessionCallbacks {
     private final JwtLogin jwts;
     private final FrameWriter writer;
     private final @Nullable SocketAddress remote;
+    private final boolean proxied;
     private final ByteString certificate;
     private final boolean movable;
     private final Future<?> attachTimeout;
@@ -71,6 +72,7 @@ public final class PeerStream implements SessionCallbacks {
         this.mapper = mapper;
         this.jwts = jwts;
         this.remote = transport.remoteAddress();
+        this.proxied = transport.isProxied();
         this.certificate = transport.channelBinding();
         this.movable = transport.isMovable();
         this.writer = new FrameWriter(transport);
@@ -317,7 +319,7 @@ public final class PeerStream implements SessionCallbacks {
         // survives.
         List<Submission> steps = new ArrayList<>();
         if (byKey && attach.getRegister()) {
-            steps.add(new Submission(mapper.registerPeer(name, attach), new AttachStep(outcome -> {
+            steps.add(new Submission(mapper.registerPeer(name, attach, proxied), new AttachStep(outcome -> {
                 registered = outcome instanceof Outcome.Registered fresh && fresh.created();
             })));
         }

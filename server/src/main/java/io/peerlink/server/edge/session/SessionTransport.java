@@ -37,6 +37,11 @@ public interface SessionTransport {
     /** The client's address and port, which identify the connection; null if there is no socket. */
     @Nullable SocketAddress remoteAddress();
 
+    /** Returns true if the client may be behind a proxy, so that a loopback address does not make it local. */
+    default boolean isProxied() {
+        return false;
+    }
+
     /** Returns the SHA-256 hash of the certificate that the router presented on this connection; empty without TLS. */
     ByteString channelBinding();
 

@@ -133,6 +133,7 @@ final class OperatorGateTest {
                         "",
                         ByteString.copyFromUtf8("another certificate"),
                         FROM,
+                        false,
                         "",
                         false,
                         false,
@@ -374,6 +375,7 @@ final class OperatorGateTest {
                 "",
                 CERTIFICATE,
                 FROM,
+                false,
                 "n2",
                 true,
                 readOnly,
@@ -420,12 +422,32 @@ final class OperatorGateTest {
 
     private static OperatorCall<?> call(LockPeerRequest request, ByteString proof) {
         return new OperatorCall<>(
-                LOCK.getFullMethodName(), request, proof, "", CERTIFICATE, FROM, "", false, false, Formats.BASELINE);
+                LOCK.getFullMethodName(),
+                request,
+                proof,
+                "",
+                CERTIFICATE,
+                FROM,
+                false,
+                "",
+                false,
+                false,
+                Formats.BASELINE);
     }
 
     private static OperatorCall<?> relayed(ByteString proof, String by) {
         return new OperatorCall<>(
-                LOCK.getFullMethodName(), REQUEST, proof, "", CERTIFICATE, FROM, by, false, false, Formats.BASELINE);
+                LOCK.getFullMethodName(),
+                REQUEST,
+                proof,
+                "",
+                CERTIFICATE,
+                FROM,
+                false,
+                by,
+                false,
+                false,
+                Formats.BASELINE);
     }
 
     private static OperatorCall<?> bearing(String token) {
@@ -436,6 +458,7 @@ final class OperatorGateTest {
                 token,
                 CERTIFICATE,
                 FROM,
+                false,
                 "",
                 false,
                 false,

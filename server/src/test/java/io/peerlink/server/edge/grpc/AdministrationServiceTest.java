@@ -96,8 +96,8 @@ final class AdministrationServiceTest {
     private final Proof proof = new Proof();
     private final AtomicInteger checkpoints = new AtomicInteger();
     private final List<BackupPart> sent = new CopyOnWriteArrayList<>();
-    private final CallContext operator =
-            new CallContext("", "", ByteString.EMPTY, null, ByteString.EMPTY, peer -> {}, new CompletableFuture<>());
+    private final CallContext operator = new CallContext(
+            "", "", ByteString.EMPTY, null, false, ByteString.EMPTY, peer -> {}, new CompletableFuture<>());
     private CompletableFuture<Void> ended = new CompletableFuture<>();
     private final LeaderGate leadership = new LeaderGate(() -> Optional.of("10.0.0.2:7401"), () -> 0L);
     private final ScheduledExecutorService threads = Executors.newSingleThreadScheduledExecutor();

@@ -73,7 +73,7 @@ final class FrameMapperTest {
                 new FrameMapper(ConfigLoader.load(Optional.empty(), environment), () -> false, () -> 0);
 
         assertThat(configured
-                        .registerPeer("eve", Attach.getDefaultInstance())
+                        .registerPeer("eve", Attach.getDefaultInstance(), false)
                         .getRegisterPeer()
                         .getAdmission())
                 .isEqualTo(admission);

@@ -118,7 +118,7 @@ final class UpgradePendingTest extends EdgeFixture {
 
         assertThat(List.<ThrowingCallable>of(
                         () -> tokens.register(
-                                RegisterRequest.newBuilder().setName("carol").build(), null),
+                                RegisterRequest.newBuilder().setName("carol").build(), null, false),
                         () -> tokens.create(bob, CreateTokenRequest.getDefaultInstance()),
                         () -> tokens.revoke(
                                 bob,

@@ -52,6 +52,11 @@ final class FirstFrameRead implements SessionTransport {
     }
 
     @Override
+    public boolean isProxied() {
+        return transport.isProxied();
+    }
+
+    @Override
     public @Nullable SocketAddress remoteAddress() {
         return transport.remoteAddress();
     }

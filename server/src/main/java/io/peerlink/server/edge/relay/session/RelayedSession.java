@@ -268,11 +268,12 @@ final class RelayedSession implements SessionCallbacks {
 
         private void dial() {
             byte[] open = Envelopes.of(Envelopes.open(
-                    edge.config(),
-                    Envelopes.SESSION_METHOD,
-                    Objects.requireNonNull(first),
-                    transport.remoteAddress(),
-                    transport.channelBinding()));
+                            edge.config(),
+                            Envelopes.SESSION_METHOD,
+                            Objects.requireNonNull(first),
+                            transport.remoteAddress(),
+                            transport.channelBinding())
+                    .setProxied(transport.isProxied()));
             tunnel = relay.dialer().open(tenure.leader(), open, this);
         }
 

@@ -34,6 +34,7 @@ final class ServedSession implements Served, SessionTransport {
     private final Tunnel tunnel;
     private final Executor thread;
     private final @Nullable SocketAddress remote;
+    private final boolean proxied;
     private final ByteString channelBinding;
     private final CreditWindow window = new CreditWindow();
     private final Queue<ByteString> frames = new ArrayDeque<>();
@@ -55,6 +56,7 @@ final class ServedSession implements Served, SessionTransport {
         this.tunnel = tunnel;
         this.thread = thread;
         this.remote = Envelopes.clientAddress(open);
+        this.proxied = open.getProxied();
         this.channelBinding = open.getChannelBinding();
         this.memory = edge.limits().buffers().open(() -> peer, bytes -> thread.execute(this::onEvicted));
     }
@@ -168,6 +170,11 @@ final class ServedSession implements Served, SessionTransport {
     @Override
     public Executor executor() {
         return thread;
+    }
+
+    @Override
+    public boolean isProxied() {
+        return proxied;
     }
 
     @Override

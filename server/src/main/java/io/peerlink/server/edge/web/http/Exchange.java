@@ -7,6 +7,7 @@ import io.peerlink.server.config.ServerConfig;
 import io.peerlink.server.edge.api.CallContext;
 import io.peerlink.server.edge.api.OpenRequests;
 import io.peerlink.server.edge.api.Operation;
+import io.peerlink.server.edge.api.ProxySigns;
 import io.peerlink.server.edge.protocol.ErrorMapper;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
@@ -20,7 +21,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -113,13 +113,14 @@ public final class Exchange {
         return values.stream().findFirst();
     }
 
-    /**
-     * Returns true if the request may go to the operator gate without a token. A proxy on the same host connects from loopback and need not
-     * add a header, so only development mode allows this.
-     */
+    /** Returns true if the request may go to the operator gate without a token. */
     public static boolean mayAdministerWithoutToken(ServerConfig config, HttpServerRequest request) {
-        return config.development()
-                && Stream.of("X-Forwarded-For", "Forwarded", "X-Real-IP").noneMatch(request.headers()::contains);
+        return config.development() && !ProxySigns.inHeaders(request.headers().names());
+    }
+
+    /** A proxy on the same host connects from loopback and need not add a header, so only development mode takes a client for local. */
+    public boolean isProxied() {
+        return !mayAdministerWithoutToken(services().context().config(), request());
     }
 
     /** Returns the client's address, as reported by any trusted proxies. */
@@ -189,7 +190,8 @@ public final class Exchange {
     }
 
     private CallContext callContext(CompletableFuture<Void> ended) {
-        return new CallContext("", bearerToken, ByteString.EMPTY, client, channelBinding(), this::authenticated, ended);
+        return new CallContext(
+                "", bearerToken, ByteString.EMPTY, client, isProxied(), channelBinding(), this::authenticated, ended);
     }
 
     public boolean isClosed() {

@@ -79,12 +79,16 @@ public final class OperatorRoutes {
         ServerConfig config = exchange.services().context().config();
         List<String> urls = config.web().urls();
         boolean tokenNeeded = !Exchange.mayAdministerWithoutToken(config, exchange.request());
+        ServerConfig.Registration registration =
+                exchange.isProxied() && config.access().registration() == ServerConfig.Registration.AUTO
+                        ? ServerConfig.Registration.INVITE
+                        : exchange.services().registration();
         return exchange.call(Operations.GET_CHALLENGE, GetChallengeRequest.getDefaultInstance())
                 .thenApply(router -> Reply.ok(Json.object(
                         "cluster", router.getClusterId(),
                         "router", router.getRouterId(),
                         "urls", Json.array(urls, url -> url),
-                        "registration", Json.lowerCase(exchange.services().registration()),
+                        "registration", Json.lowerCase(registration),
                         "body_bytes", config.limits().bodyBytes(),
                         "operator_token_needed", router.getProofNeeded() || tokenNeeded)));
     }

@@ -65,6 +65,7 @@ public final class WebSocketSession implements SessionTransport {
     private final ServerWebSocket socket;
     private final WebConnection connection;
     private final InetSocketAddress client;
+    private final boolean proxied;
     private final ByteString channelBinding;
     private final int messageBytesMax;
     private final ServerConfig.Connections limits;
@@ -91,6 +92,7 @@ public final class WebSocketSession implements SessionTransport {
         this.socket = socket;
         this.connection = exchange.connection();
         this.client = exchange.client();
+        this.proxied = exchange.isProxied();
         this.channelBinding = exchange.channelBinding();
         this.messageBytesMax = messageBytesMax(config);
         this.limits = config.connections();
@@ -334,6 +336,11 @@ public final class WebSocketSession implements SessionTransport {
     @Override
     public Executor executor() {
         return connection;
+    }
+
+    @Override
+    public boolean isProxied() {
+        return proxied;
     }
 
     @Override
