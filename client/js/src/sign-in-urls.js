@@ -1,8 +1,8 @@
 // The parts of a page's address that carry a sign-in.
 
 const LINK_PARAMETER = "sign-in";
-/** What a provider adds to the redirect address. */
-const RETURN_PARAMETERS = ["code", "state", "iss", "session_state", "error", "error_description", "error_uri"];
+/** What a provider adds to the redirect address. The last four are Google's. */
+const RETURN_PARAMETERS = ["code", "state", "iss", "session_state", "error", "error_description", "error_uri", "scope", "authuser", "hd", "prompt"];
 
 /**
  * Builds a sign-in link. The secret is in the fragment, which a browser sends to no server.
@@ -38,10 +38,10 @@ export function withoutSignIn(url) {
 /**
  * Reads the address to which a provider has returned the browser.
  * @param {string | URL} url
- * @returns {{state: string, code?: string, error?: string} | undefined}
+ * @returns {{state: string, code?: string, error?: string, iss?: string} | undefined}
  */
 export function providerResponse(url) {
   const { searchParams } = new URL(url);
-  const [state, code, error] = ["state", "code", "error"].map((name) => searchParams.get(name) || undefined);
-  return state && (code || error) ? { state, code, error } : undefined;
+  const [state, code, error, iss] = ["state", "code", "error", "iss"].map((name) => searchParams.get(name) || undefined);
+  return state && (code || error) ? { state, code, error, iss } : undefined;
 }

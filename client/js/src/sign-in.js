@@ -25,7 +25,7 @@ import { reportUnknown } from "./unknown-options.js";
 
 /**
  * A sign-in that has left for the provider. `router` is the one that may have exchanged its code.
- * @typedef {{issuer: string, redirectUri: string, state: string, verifier: string, key: string, returnTo?: string, router?: string}} Started
+ * @typedef {{issuer: string, redirectUri: string, state: string, verifier: string, key: string, returnTo?: string, invitation?: string, router?: string}} Started
  */
 
 const STORAGE_KEY = "peerlink.sign-in";
@@ -48,9 +48,10 @@ export class SignInApi {
   }
 
   /**
-   * Lists the issuers that sign users in. Each accepts links, and one with a `provider` also accepts `start`.
+   * Lists the issuers that sign users in. Each accepts links, and one with a `provider` also accepts `start`. `history` identifies the
+   * cluster's data, and differs in a cluster that started empty or was restored.
    * @param {{signal?: AbortSignal}} [options]
-   * @returns {Promise<{issuers: SignInMethod[]}>}
+   * @returns {Promise<{issuers: SignInMethod[], history?: string}>}
    */
   async methods({ signal, ...unknown } = {}) {
     reportUnknown("methods", unknown);
@@ -84,15 +85,16 @@ export class SignInApi {
   /**
    * Begins a sign-in through an issuer's provider, in place of any unfinished one. Send the browser to the resulting `url`.
    * @param {string} issuer
-   * @param {{redirectUri?: string, returnTo?: string, signal?: AbortSignal}} [options] `redirectUri` must be registered with the provider; the
+   * @param {{redirectUri?: string, returnTo?: string, invitation?: string, signal?: AbortSignal}} [options] `redirectUri` must be registered with the provider; the
    *     default is the page's address without its query and fragment. `returnTo` stays in the storage, and `finish` returns it.
+   *     `invitation` is the secret of a link for new users, which admits a user who has no account.
    * @returns {Promise<{url: string}>}
    */
-  async start(issuer, { redirectUri = pageAddress("redirectUri").replace(/[?#].*/, ""), returnTo, signal, ...unknown } = {}) {
+  async start(issuer, { redirectUri = pageAddress("redirectUri").replace(/[?#].*/, ""), returnTo, invitation, signal, ...unknown } = {}) {
     reportUnknown("start", unknown);
     /** @type {{url: string, state: string, verifier: string}} */
     const { url, state, verifier } = await this.#result("POST", "/v1/sign-ins/start", { json: { issuer, redirect_uri: redirectUri }, signal });
-    await this.#save({ issuer, redirectUri, state, verifier, key: newSignInKey(), returnTo });
+    await this.#save({ issuer, redirectUri, state, verifier, key: newSignInKey(), returnTo, invitation });
     return { url };
   }
 
@@ -112,14 +114,17 @@ export class SignInApi {
       await this.#forget(started);
       throw providerRefusal(response.error);
     }
-    const { issuer, redirectUri, verifier, key, returnTo } = started;
+    const { issuer, redirectUri, verifier, key, returnTo, invitation } = started;
     const json = { issuer, redirect_uri: redirectUri, code: response.code, verifier, label };
     const only = await this.#routerFor(started, signal);
-    /** @type {NewSignIn} */
-    const signIn = await this.#result("POST", "/v1/sign-ins", { json, key, only, signal }).catch(async (error) => {
-      if (!isTransient(error) && !signal?.aborted) await this.#forget(started);
-      throw error;
-    });
+    const post = (/** @type {object} */ further) => /** @type {Promise<NewSignIn>} */ (this.#result("POST", "/v1/sign-ins", { json: { ...json, ...further }, key, only, signal }));
+    const signIn = await post({ iss: response.iss, invitation })
+      // During a rolling upgrade, a router of version 0.8.0 knows neither field.
+      .catch((error) => (error?.code === "BAD_REQUEST" && error.message.includes("unknown field") ? post({}) : Promise.reject(error)))
+      .catch(async (error) => {
+        if (!isTransient(error) && !signal?.aborted) await this.#forget(started);
+        throw error;
+      });
     await this.#forget(started);
     return { ...signIn, returnTo };
   }

@@ -49,7 +49,28 @@ test("a link's secret is in the fragment", () => {
 test("an address loses only its sign-in", () => {
   assert.equal(withoutSignIn(`${PAGE}?lang=de#sign-in=pll_0a`), `${PAGE}?lang=de`);
   assert.equal(withoutSignIn(`${RETURNED}&iss=x&session_state=y#/rooms`), `${PAGE}#/rooms`);
+  assert.equal(withoutSignIn(`${RETURNED}&lang=de&scope=openid&authuser=0&hd=example.com&prompt=none`), `${PAGE}?lang=de`);
   assert.equal(withoutSignIn(`${PAGE}?code=SALE#/rooms`), `${PAGE}?code=SALE#/rooms`);
+});
+
+test("the provider's iss and the invitation reach the router, and the provider gets no invitation", async () => {
+  const { page, calls, redemptions } = routers();
+  await page().start("community", { redirectUri: PAGE, invitation: "pll_0a" });
+
+  await page().finish(`${RETURNED}&iss=https%3A%2F%2Fprovider.invalid`);
+
+  assert.deepEqual(calls[0].json, { issuer: "community", redirect_uri: PAGE });
+  assert.partialDeepStrictEqual(redemptions()[0].json, { iss: "https://provider.invalid", invitation: "pll_0a" });
+});
+
+test("iss is left out only for a router that does not know the field", async () => {
+  const refusing = (detail) => atProvider({ "/v1/sign-ins": [problem("BAD_REQUEST", false, { detail })] });
+  const [old, current] = [await refusing('unknown field "iss"'), await refusing("the label is too long")];
+
+  assert.equal((await old.page().finish(`${RETURNED}&iss=x`)).token, "t1");
+  await assert.rejects(current.page().finish(`${RETURNED}&iss=x`), { code: "BAD_REQUEST" });
+
+  assert.deepEqual([old, current].map(({ redemptions }) => redemptions().map(({ json }) => json.iss)), [["x", undefined], ["x"]]);
 });
 
 test("a label names the browser and the system", () => {

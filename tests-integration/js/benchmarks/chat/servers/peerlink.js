@@ -56,7 +56,7 @@ export function peerLinkServers({ distribution, javaOptions = "", javaHome = pro
         JAVA_HOME: javaHome,
         XDG_DATA_HOME: join(directory, "xdg"),
         PEERLINK_JAVA_OPTS: `${options} ${gcLogOption(directory)}`,
-        PEERLINK_ACCESS_ISSUERS: `[{ name = app, iss = app, audience = peerlink, algorithms = [HS256], secret-file = "${secretFile}" }]`,
+        PEERLINK_ACCESS_ISSUERS: `[{ name = app, iss = app, audience = peerlink, algorithms = [HS256], scopes = [send, receive, manage], secret-file = "${secretFile}" }]`,
       };
       const cluster = (/** @type {string[]} */ ...args) =>
         execute(join(distribution, "bin/cluster"), [...args, "--dir", directory, "--base-port", String(site.basePort)], { env, timeout: 0 });

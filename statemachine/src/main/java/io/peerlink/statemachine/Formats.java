@@ -100,7 +100,9 @@ public final class Formats {
             case BACK_END_COMMAND -> of(command.getBackEndCommand());
             case OPERATOR_COMMAND -> of(command.getOperatorCommand());
             case PROPOSAL -> VERSION_0_4;
-            case RECORD_RETENTIONS, SIGN_IN_COMMAND -> VERSION_0_8;
+            case RECORD_RETENTIONS -> VERSION_0_8;
+            case SIGN_IN_COMMAND ->
+                command.getSignInCommand().getSignIn().getInvitation().isEmpty() ? VERSION_0_8 : VERSION_0_9;
             case CHAT_COMMAND ->
                 switch (command.getChatCommand().getKindCase()) {
                     case FOLLOW -> VERSION_0_8;

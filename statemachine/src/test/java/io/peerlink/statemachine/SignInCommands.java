@@ -52,6 +52,13 @@ final class SignInCommands {
         return command(SignInCommand.newBuilder().setSignIn(signIn));
     }
 
+    /** A sign-in through the provider, with a link for new users. */
+    static Command invited(String user, String link) {
+        Command.Builder command = throughProvider(user, user, "token of " + user, user).toBuilder();
+        command.getSignInCommandBuilder().getSignInBuilder().setInvitation(Commands.hash(link));
+        return command.build();
+    }
+
     static Command end(Caller caller, String token) {
         return command(SignInCommand.newBuilder()
                 .setEnd(SignInCommand.End.newBuilder()

@@ -106,6 +106,21 @@ final class SignInTest {
     }
 
     @Test
+    void anInvitationAdmitsAsManyNewUsersAsItHasUses() {
+        scenario.apply(link("", "open", 1), link("ann", "personal", 1));
+
+        signedIn(SignInCommands.invited("ben", "open"));
+        assertThat(scenario.one(SignInCommands.invited("cat", "personal")))
+                .isEqualTo(refused(Rejection.INVITE_INVALID));
+        signedIn(SignInCommands.invited("cat", "open"));
+        signedIn(SignInCommands.invited("cat", "open"));
+
+        assertThat(scenario.one(SignInCommands.invited("dan", "open"))).isEqualTo(refused(Rejection.INVITE_INVALID));
+        assertThat(scenario.view().signIns().users("shop", ByteString.EMPTY, 10).entries())
+                .containsExactly("ann", "ben", "cat");
+    }
+
+    @Test
     void linksAreBounded() {
         IntStream.range(0, 12).forEach(i -> {
             scenario.timeMs++;

@@ -26,7 +26,7 @@ import javax.crypto.spec.SecretKeySpec;
  * @param iss the required {@code iss} claim; empty if the issuer offers only links
  * @param audience must be among the values of the {@code aud} claim
  * @param nameClaim the claim that holds the peer's name
- * @param acceptsUnverified whether a JWT can create or bind a name although it marks the name claim as not verified
+ * @param acceptsUnverified whether a JWT can create or bind a name although its name claim is not verified
  * @param deriveNames which claims get a derived name
  * @param reservedPrefix only this issuer can create names that start with it; empty for none
  * @param scopeClaim the claim that can narrow {@code scopes}; empty to ignore the JWT's scopes
@@ -105,6 +105,11 @@ public record Issuer(
                 .or(() -> issuers.stream()
                         .filter(issuer -> !issuer.reservedPrefix.isEmpty() && name.startsWith(issuer.reservedPrefix))
                         .max(Comparator.comparingInt(issuer -> issuer.reservedPrefix.length())));
+    }
+
+    /** Returns true if one provider's response could be mistaken for another's. */
+    public static boolean haveSeveralProviders(List<Issuer> issuers) {
+        return issuers.stream().filter(issuer -> issuer.provider().isPresent()).count() > 1;
     }
 
     /** Returns the names of the isolated issuers. */

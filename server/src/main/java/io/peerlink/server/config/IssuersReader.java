@@ -52,8 +52,6 @@ final class IssuersReader {
     /** The leader writes the list into every log entry. */
     private static final int REACTIONS_MAX = 50;
 
-    private static final List<TokenScope> ALL_SCOPES =
-            List.of(TokenScope.SCOPE_SEND, TokenScope.SCOPE_RECEIVE, TokenScope.SCOPE_MANAGE);
     private static final List<TokenScope> USER_SCOPES =
             List.of(TokenScope.SCOPE_SEND, TokenScope.SCOPE_RECEIVE, TokenScope.SCOPE_SELF);
     private static final Pattern PEM_ARMOUR = Pattern.compile("-----(BEGIN|END) PUBLIC KEY-----|\\s");
@@ -103,7 +101,7 @@ final class IssuersReader {
         Issuer.DeriveNames deriveNames = deriveNames();
         String prefix = entry.hasPath("reserved-prefix") ? reservedPrefix(earlier) : "";
         String scopeClaim = entry.hasPath("scope-claim") ? entry.getString("scope-claim") : "scope";
-        List<TokenScope> scopes = entry.hasPath("scopes") ? scopes() : (keyless ? USER_SCOPES : ALL_SCOPES);
+        List<TokenScope> scopes = entry.hasPath("scopes") ? scopes() : USER_SCOPES;
         boolean confined = isRestricted("direct-messages", "anyone", "back-end");
         boolean listsReactions =
                 entry.hasPath("reactions") && entry.getValue("reactions").valueType() == ConfigValueType.LIST;

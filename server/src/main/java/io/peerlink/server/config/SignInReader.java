@@ -1,7 +1,9 @@
 package io.peerlink.server.config;
 
 import com.typesafe.config.Config;
+import com.typesafe.config.ConfigValueType;
 import io.peerlink.text.Durations;
+import io.peerlink.text.EmailAddresses;
 import java.net.URI;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -9,12 +11,14 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 
 /** Validates an issuer's block {@code sign-in}. */
 final class SignInReader {
-    private static final List<String> PROVIDER_KEYS = List.of("client-secret-file", "label", "lifetime");
+    private static final List<String> PROVIDER_KEYS = List.of("client-secret-file", "label", "lifetime", "admit");
     private static final List<String> KEYS =
-            List.of("client-id", "client-secret-file", "label", "lifetime", "link-lifetime");
+            List.of("client-id", "client-secret-file", "label", "lifetime", "admit", "link-lifetime");
+    private static final Pattern DOMAIN = Pattern.compile("[\\p{L}\\p{N}-]++(?:\\.[\\p{L}\\p{N}-]++)++");
     private static final Duration LIFETIME_MIN = Duration.ofMinutes(1);
     private static final Duration LIFETIME_MAX = Duration.ofDays(3_650);
 
@@ -56,7 +60,34 @@ final class SignInReader {
                 nonEmpty("client-id"),
                 block.hasPath("client-secret-file") ? secretFile() : Optional.empty(),
                 block.hasPath("label") ? nonEmpty("label") : URI.create(iss).getHost(),
-                lifetime("lifetime", Duration.ofDays(30))));
+                lifetime("lifetime", Duration.ofDays(30)),
+                admit()));
+    }
+
+    private SignInSettings.Admit admit() {
+        if (!block.hasPath("admit")) {
+            return SignInSettings.Admit.INVITED;
+        }
+        if (block.getValue("admit").valueType() != ConfigValueType.LIST) {
+            String value = block.getString("admit");
+            if (!List.of("invited", "everyone").contains(value)) {
+                problems.accept("admit \"" + value
+                        + "\" must be invited, everyone, or a list of domains such as [example.com]");
+            }
+            return new SignInSettings.Admit(value.equals("everyone"), List.of());
+        }
+        List<String> domains = block.getStringList("admit");
+        domains.stream()
+                .filter(domain -> !DOMAIN.matcher(domain).matches())
+                .forEach(domain -> problems.accept(
+                        "admit: \"" + domain + "\" must be one domain, such as example.com, without @ or *"));
+        return new SignInSettings.Admit(
+                false,
+                domains.stream()
+                        .map(EmailAddresses::lowerAscii)
+                        .distinct()
+                        .sorted()
+                        .toList());
     }
 
     private Optional<Issuer.SecretFile> secretFile() {

@@ -1,6 +1,7 @@
 package io.peerlink.server.config;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -17,5 +18,19 @@ public record SignInSettings(Duration linkLifetime, Optional<Provider> provider)
      * @param label the provider's name for a button
      * @param lifetime how long a sign-in through it lasts
      */
-    public record Provider(String clientId, Optional<Issuer.SecretFile> secret, String label, Duration lifetime) {}
+    public record Provider(
+            String clientId, Optional<Issuer.SecretFile> secret, String label, Duration lifetime, Admit admit) {}
+
+    /**
+     * Whom the provider may give a new account without an invitation.
+     *
+     * @param domains those of the admitted email addresses, in lower case and sorted
+     */
+    public record Admit(boolean everyone, List<String> domains) {
+        static final Admit INVITED = new Admit(false, List.of());
+
+        public Admit {
+            domains = List.copyOf(domains);
+        }
+    }
 }

@@ -2,9 +2,11 @@ package io.peerlink.server.doctor;
 
 import io.peerlink.server.config.Issuer;
 import io.peerlink.server.config.ServerConfig;
+import io.peerlink.server.config.SignInSettings;
 import io.peerlink.server.doctor.Finding.Level;
 import io.peerlink.server.edge.auth.ProviderClient;
 import io.peerlink.server.edge.auth.ProviderException;
+import io.peerlink.server.edge.auth.ProviderMetadata;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,7 +29,8 @@ public final class SignInCheck {
             }
             if (issuer.provider().isPresent()) {
                 List<String> redirects = redirects(config);
-                findings.add(probe(issuer, name, redirects.get(0)));
+                findings.addAll(probe(config, issuer, name, redirects.getFirst()));
+                findings.add(Finding.ok(SUBJECT, name + ": the provider admits " + admitted(config, issuer)));
                 findings.add(Finding.ok(
                         SUBJECT,
                         name + ": register the redirect address " + String.join(" and ", redirects)
@@ -50,27 +53,74 @@ public final class SignInCheck {
         return urls.stream().map(url -> url + "/chat/").toList();
     }
 
-    private static Finding probe(Issuer issuer, String name, String redirect) {
+    private static String admitted(ServerConfig config, Issuer issuer) {
+        SignInSettings.Admit admit = issuer.provider().orElseThrow().admit();
+        if (config.access().registration() == ServerConfig.Registration.CLOSED) {
+            return "only existing users, because access.registration is closed";
+        }
+        if (admit.everyone()) {
+            return "everyone who can log in there";
+        }
+        return "existing users and holders of an invitation"
+                + (admit.domains().isEmpty() ? "" : ", and addresses at " + String.join(", ", admit.domains()));
+    }
+
+    private static List<Finding> probe(ServerConfig config, Issuer issuer, String name, String redirect) {
+        ProviderMetadata provider;
         try {
-            new ProviderClient(issuer, System::nanoTime).probe(redirect).join();
-            return Finding.ok(SUBJECT, name + ": the provider at " + issuer.iss() + " answers");
+            provider =
+                    new ProviderClient(issuer, System::nanoTime).probe(redirect).join();
         } catch (IOException e) {
-            return new Finding(Level.FAIL, SUBJECT, name + ": " + e.getMessage(), "correct client-secret-file");
+            return List.of(
+                    new Finding(Level.FAIL, SUBJECT, name + ": " + e.getMessage(), "correct client-secret-file"));
         } catch (CompletionException e) {
             if (!(e.getCause() instanceof ProviderException failure)) {
                 throw e;
             }
-            return failure.reason() == ProviderException.Reason.MISCONFIGURED
-                    ? new Finding(
-                            Level.FAIL,
-                            SUBJECT,
-                            name + ": " + failure.getMessage(),
-                            "correct the issuer in access.issuers")
-                    : new Finding(
+            return List.of(failed(name, failure));
+        }
+        List<Finding> findings = new ArrayList<>();
+        findings.add(Finding.ok(SUBJECT, name + ": the provider at " + issuer.iss() + " answers"));
+        if (provider.omitsVerifiedFlag() && needsVerifiedFlag(issuer)) {
+            findings.add(
+                    new Finding(
                             Level.WARN,
                             SUBJECT,
-                            name + ": the provider is unreachable: " + failure.getMessage(),
-                            "check iss, and that this machine can reach it; links work without it");
+                            name
+                                    + ": the provider does not list the claim email_verified, without which no address counts",
+                            "try a sign-in; if it gets EMAIL_UNVERIFIED and users cannot choose their addresses, set accept-unverified = true"));
         }
+        if (!provider.sendsIss() && Issuer.haveSeveralProviders(config.access().issuers())) {
+            findings.add(
+                    new Finding(
+                            Level.WARN,
+                            SUBJECT,
+                            name
+                                    + ": the provider does not announce the response parameter iss, so another configured provider could obtain its users' codes",
+                            "turn on RFC 9207 at the provider, or keep only the providers that you trust with each other's users"));
+        }
+        return findings;
+    }
+
+    /** Keycloak, whose addresses name a realm, sends the flag without listing it. */
+    private static boolean needsVerifiedFlag(Issuer issuer) {
+        return !issuer.acceptsUnverified()
+                && !issuer.iss().contains("/realms/")
+                && (issuer.nameClaim().equals("email")
+                        || !issuer.provider().orElseThrow().admit().domains().isEmpty());
+    }
+
+    private static Finding failed(String name, ProviderException failure) {
+        return failure.reason() == ProviderException.Reason.MISCONFIGURED
+                ? new Finding(
+                        Level.FAIL,
+                        SUBJECT,
+                        name + ": " + failure.getMessage(),
+                        "correct the issuer in access.issuers, or its client at the provider")
+                : new Finding(
+                        Level.WARN,
+                        SUBJECT,
+                        name + ": the provider is unreachable: " + failure.getMessage(),
+                        "check iss, and that this machine can reach it; links work without it");
     }
 }

@@ -2,6 +2,7 @@ package io.peerlink.server.metrics;
 
 import io.peerlink.server.config.Issuer;
 import io.peerlink.server.config.ServerConfig;
+import io.peerlink.server.config.SignInSettings;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -122,6 +123,13 @@ final class PolicyDigest {
                                 signIn.linkLifetime(),
                                 signIn.provider()
                                         .map(provider -> List.of(provider.clientId(), provider.lifetime()))))));
+        config.access().issuers().stream()
+                .sorted(Comparator.comparing(Issuer::name))
+                .forEach(issuer -> issuer.provider()
+                        .map(SignInSettings.Provider::admit)
+                        .filter(admit -> admit.everyone() || !admit.domains().isEmpty())
+                        .ifPresent(admit ->
+                                values.add(List.of("admit", issuer.name(), admit.everyone(), admit.domains()))));
         return values;
     }
 

@@ -174,6 +174,11 @@ final class IssuersReaderTest {
             sign-in { client-secret-file = secret }                           | needs client-id
             sign-in { client_id = app }                                       | unknown key client_id
             sign-in { link-lifetime = 30 }                                    | must be a duration from 1m to 3650d
+            sign-in { admit = everyone }                                      | needs client-id
+            iss = "https://id.invalid", sign-in { client-id = a, admit = example.com }      | or a list of domains
+            iss = "https://id.invalid", sign-in { client-id = a, admit = ["a.com, b.com"] } | must be one domain
+            iss = "https://id.invalid", sign-in { client-id = a, admit = ["@a.com"] }       | without @
+            iss = "https://id.invalid", sign-in { client-id = a, admit = [everyone] }       | must be one domain
             sign-in = true                                                    | sign-in
             """)
     void aWrongSignInBlockIsNamed(String settings, String problem) {

@@ -35,7 +35,9 @@ final class FaultyProvider implements AutoCloseable {
     private final HttpServer server;
     private final Map<String, Grant> codes = new ConcurrentHashMap<>();
     private final Map<String, Fault> faults = new ConcurrentHashMap<>();
+    private final Map<String, Map<String, Object>> announced = new ConcurrentHashMap<>();
     private final AtomicInteger redirectsFollowed = new AtomicInteger();
+    private final Map<String, Answer> answers = new ConcurrentHashMap<>();
     private final String secret;
 
     enum Fault {
@@ -46,6 +48,8 @@ final class FaultyProvider implements AutoCloseable {
         HTML,
         MISSING
     }
+
+    private record Answer(int status, String body) {}
 
     private record Grant(String challenge, String idToken) {}
 
@@ -75,7 +79,23 @@ final class FaultyProvider implements AutoCloseable {
         faults.put(path, fault);
     }
 
+    /** Adds an entry to a realm's discovery document. */
+    void announce(String realm, String key, Object value) {
+        announced.computeIfAbsent(iss(realm), any -> new ConcurrentHashMap<>()).put(key, value);
+    }
+
+    /** Makes an endpoint give this response. */
+    void answer(String path, int status, String body) {
+        answers.put(path, new Answer(status, body));
+    }
+
+    /** Returns false once a router has presented the code at any realm. */
+    boolean isUnused(String code) {
+        return codes.containsKey(code);
+    }
+
     void heal() {
+        answers.clear();
         faults.clear();
     }
 
@@ -106,22 +126,18 @@ final class FaultyProvider implements AutoCloseable {
         String path = exchange.getRequestURI().getPath();
         String iss = iss(path.split("/", -1)[1]);
         Fault fault = faults.get(path);
+        Answer answer = answers.get(path);
         if (fault != null) {
             misbehave(exchange, fault);
+        } else if (answer != null) {
+            respond(exchange, answer.status(), answer.body());
         } else if (path.endsWith("/openid-configuration")) {
-            respond(
-                    exchange,
-                    200,
-                    new Gson()
-                            .toJson(Map.of(
-                                    "issuer",
-                                    iss,
-                                    "authorization_endpoint",
-                                    iss + "/login",
-                                    "token_endpoint",
-                                    iss + "/token",
-                                    "jwks_uri",
-                                    iss + "/keys")));
+            Map<String, Object> document = new HashMap<>(announced.getOrDefault(iss, Map.of()));
+            document.put("issuer", iss);
+            document.put("authorization_endpoint", iss + "/login");
+            document.put("token_endpoint", iss + "/token");
+            document.put("jwks_uri", iss + "/keys");
+            respond(exchange, 200, new Gson().toJson(document));
         } else if (path.endsWith("/keys")) {
             respond(exchange, 200, signer.keySet());
         } else if (path.endsWith("/token")) {

@@ -51,9 +51,13 @@ final class ProviderFaultsIT {
     @RegisterExtension
     static final TestCluster CLUSTER = TestCluster.ofOne()
             .withWeb()
-            .with(issuer("club", ""))
+            .with(issuer("club", "sign-in.admit = everyone"))
+            .with(issuer("circle", ""))
+            .with(issuer("firm", "sign-in.admit = [example.com, Example-IT.co.uk]"))
+            .with(issuer("announcing", ""))
+            .with(issuer("symmetric", ""))
             .with(issuer("rival", ""))
-            .with(issuer("logins", "name-claim = preferred_username"))
+            .with(issuer("logins", "name-claim = preferred_username, sign-in.admit = everyone"))
             .with(issuer(
                     "both",
                     "name-claim = preferred_username, audience = peerlink, algorithms = [EdDSA], jwks-url = \""
@@ -97,6 +101,115 @@ final class ProviderFaultsIT {
                         .text("name"))
                 .isEqualTo(name);
         signIn("club", person("cat@example.com", "sub", "another")).expect(403, "NOT_PERMITTED");
+    }
+
+    @Test
+    void aStrangerGetsNoAccountAndLeavesNoTrace() throws IOException {
+        String member = user(web, "circle", "member@example.com", "");
+
+        signIn("circle", person("stranger@example.com", "name", "Stray Stranger"))
+                .expect(403, "INVITE_NEEDED");
+
+        assertThat(signIn("circle", person("member@example.com")).expect(201).text("name"))
+                .isEqualTo(member);
+        assertThat(FileSearch.containing(CLUSTER.leader().data(), "Stray Stranger"))
+                .isEmpty();
+    }
+
+    @Test
+    void aStrangersBearerJwtCreatesNoAccountEither() {
+        web.as(PROVIDER.jwt("both", person("sly@example.com", "preferred_username", "sly")))
+                .get("/v1/me")
+                .expect(403, "INVITE_NEEDED");
+    }
+
+    @Test
+    void anInvitationAdmitsANewUserOnceAndAMemberDoesNotUseIt() {
+        String invitation = invitation("circle");
+        user(web, "circle", "old@example.com", "");
+
+        invited("circle", "old@example.com", invitation).expect(201);
+        WebResponse first = invited("circle", "ida@example.com", invitation).expect(201);
+
+        assertThat(first.text("method")).isEqualTo("provider");
+        invited("circle", "late@example.com", invitation).expect(403, "INVITE_INVALID");
+        assertThat(signIn("circle", person("ida@example.com")).expect(201).text("name"))
+                .isEqualTo(first.text("name"));
+    }
+
+    @Test
+    void onlyTheIssuersOwnLinkForNewUsersIsAnInvitation() {
+        user(web, "circle", "host@example.com", "");
+
+        for (String other : List.of(invitation("rival"), SignIns.link(web, "circle", "host@example.com"), "pll_0")) {
+            invited("circle", "gatecrasher@example.com", other).expect(403, "INVITE_INVALID");
+        }
+    }
+
+    @Test
+    void listedDomainsAdmitTheirAddressesAndStaySecret() {
+        signIn("firm", person("amy@EXAMPLE.com")).expect(201);
+        signIn("firm", person("bo@example-it.co.uk")).expect(201);
+
+        for (String address : List.of("x@notexample.com", "x@sub.example.com", "example.com@evil.test")) {
+            assertThat(signIn("firm", person(address))
+                            .expect(403, "INVITE_NEEDED")
+                            .body())
+                    .doesNotContain("example");
+        }
+        invited("firm", "guest@elsewhere.test", invitation("firm")).expect(201);
+    }
+
+    @Test
+    void aBoundUserStaysWhenTheProviderStopsVerifyingAddresses() {
+        String name = signIn("club", person("val@example.com")).expect(201).text("name");
+
+        assertThat(signIn("club", person("val@example.com", "email_verified", false))
+                        .expect(201)
+                        .text("name"))
+                .isEqualTo(name);
+    }
+
+    @Test
+    void theLogSaysWhetherTheFlagWasAbsentOrFalse() throws IOException {
+        signIn("rival", person("f@example.com", "email_verified", false)).expect(403, "EMAIL_UNVERIFIED");
+        signIn("rival", Map.of("sub", "1", "email", "a@example.com")).expect(403, "EMAIL_UNVERIFIED");
+
+        assertThat(Files.readString(CLUSTER.leader().log()))
+                .contains("email_verified is false", "email_verified is absent", "accept-unverified");
+    }
+
+    @Test
+    void aCodeOfAnotherProviderIsNotPassedOn() {
+        WebResponse start = start("club").expect(200);
+        String code = PROVIDER.login(start.text("url"), person("mix@example.com"));
+
+        finish("club", code, start.text("verifier"), "iss", PROVIDER.iss("rival"))
+                .expect(401, "BAD_SIGN_IN");
+
+        assertThat(PROVIDER.isUnused(code)).isTrue();
+        finish("club", code, start.text("verifier"), "iss", PROVIDER.iss("club"))
+                .expect(201);
+    }
+
+    @Test
+    void aProviderThatAnnouncesIssMustSendIt() {
+        PROVIDER.announce("announcing", "authorization_response_iss_parameter_supported", true);
+        user(web, "announcing", "ann@example.com", "");
+
+        signIn("announcing", person("ann@example.com")).expect(401, "BAD_SIGN_IN");
+        signIn("announcing", person("ann@example.com"), "iss", PROVIDER.iss("announcing"))
+                .expect(201);
+    }
+
+    @Test
+    void aMisconfiguredProviderIsNotReportedAsAnExpiredCode() {
+        PROVIDER.answer("/club/token", 401, "{\"error\":\"access_denied\"}");
+        signIn("club", person("new@example.com")).expect(503, "PROVIDER_UNAVAILABLE");
+
+        // The header is {"alg":"HS256"}.
+        PROVIDER.answer("/symmetric/token", 200, "{\"id_token\":\"eyJhbGciOiJIUzI1NiJ9.e30.c2lnbmF0dXJl\"}");
+        signIn("symmetric", person("new@example.com")).expect(503, "PROVIDER_UNAVAILABLE");
     }
 
     @Test
@@ -237,6 +350,10 @@ final class ProviderFaultsIT {
             throws Exception {
         PROVIDER.fail("/down/.well-known/openid-configuration", FaultyProvider.Fault.DOWN);
         PROVIDER.fail("/missing/.well-known/openid-configuration", FaultyProvider.Fault.MISSING);
+        PROVIDER.answer("/denying/token", 401, "{\"error\":\"access_denied\"}");
+        PROVIDER.answer("/empty/keys", 200, "{}");
+        PROVIDER.announce("hs", "id_token_signing_alg_values_supported", List.of("HS256"));
+        PROVIDER.announce("flagless", "claims_supported", List.of("sub", "email"));
         Path config = Files.writeString(
                 directory.resolve("peerlink.conf"),
                 Files.readString(CLUSTER.leader().config())
@@ -246,6 +363,10 @@ final class ProviderFaultsIT {
                                         issuer("good", ""),
                                         issuer("slash", "iss = \"" + PROVIDER.iss("slash") + "/\""),
                                         issuer("down", ""),
+                                        issuer("denying", ""),
+                                        issuer("empty", ""),
+                                        issuer("hs", ""),
+                                        issuer("flagless", ""),
                                         issuer("missing", ""),
                                         issuer("secret", "sign-in.client-secret-file = \"" + secretFile("wrong") + '"'))
                                 .collect(Collectors.joining("\n", "\npeerlink {\n", "\n}\n")));
@@ -267,6 +388,11 @@ final class ProviderFaultsIT {
                     .contains("\"missing\": iss names no provider")
                     .contains("\"down\": the provider is unreachable")
                     .contains("\"secret\": the provider refuses client-id or the client secret")
+                    .contains("\"denying\": the provider refuses client-id or the client secret")
+                    .contains("\"empty\": the provider publishes no usable signature key")
+                    .contains("\"hs\": the provider signs ID tokens only with [HS256]")
+                    .contains("\"flagless\": the provider does not list the claim email_verified")
+                    .contains("\"good\": the provider does not announce the response parameter iss")
                     .contains("register the redirect address https://chat.example.com/chat/");
         }
     }
@@ -281,19 +407,30 @@ final class ProviderFaultsIT {
         return claims;
     }
 
-    private WebResponse signIn(String issuer, Map<String, Object> claims) {
+    private String invitation(String issuer) {
+        return SignIns.links(web, "{'issuer':'%s','new_users':1}".formatted(issuer))
+                .getFirst();
+    }
+
+    private WebResponse invited(String issuer, String address, String invitation) {
+        return signIn(issuer, person(address), "invitation", invitation);
+    }
+
+    private WebResponse signIn(String issuer, Map<String, Object> claims, String... field) {
         WebResponse start = start(issuer).expect(200);
-        return finish(issuer, PROVIDER.login(start.text("url"), claims), start.text("verifier"));
+        return finish(issuer, PROVIDER.login(start.text("url"), claims), start.text("verifier"), field);
     }
 
     private WebResponse start(String issuer) {
         return web.post("/v1/sign-ins/start", "{'issuer':'%s','redirect_uri':'%s'}".formatted(issuer, REDIRECT));
     }
 
-    private WebResponse finish(String issuer, String code, String verifier) {
+    /** @param field the name and value of a further field, if any */
+    private WebResponse finish(String issuer, String code, String verifier, String... field) {
+        String further = field.length == 0 ? "" : ",'" + field[0] + "':'" + field[1] + "'";
         return web.post(
                 "/v1/sign-ins",
-                "{'issuer':'%s','redirect_uri':'%s','code':'%s','verifier':'%s'}"
-                        .formatted(issuer, REDIRECT, code, verifier));
+                "{'issuer':'%s','redirect_uri':'%s','code':'%s','verifier':'%s'%s}"
+                        .formatted(issuer, REDIRECT, code, verifier, further));
     }
 }

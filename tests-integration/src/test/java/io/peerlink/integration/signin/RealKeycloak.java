@@ -38,7 +38,7 @@ final class RealKeycloak {
             .with(documentedIssuer())
             .with("access.issuers += { name = staff, iss = \"" + KEYCLOAK
                     + "/realms/staff\", name-claim = preferred_username,"
-                    + " sign-in { client-id = peerlink, client-secret-file = \"" + SECRET + "\" } }");
+                    + " sign-in { client-id = peerlink, admit = everyone, client-secret-file = \"" + SECRET + "\" } }");
 
     private static @Nullable KeycloakProcess keycloak;
 

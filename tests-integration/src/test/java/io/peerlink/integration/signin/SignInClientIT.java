@@ -29,8 +29,9 @@ final class SignInClientIT {
             .operatedBy(SignInScripts.OPERATOR)
             .with("access.issuers += { name = community, iss = \"" + CONFIDENTIAL_ISS
                     + "\", sign-in { client-id = peerlink," + " client-secret-file = \"" + SECRET
-                    + "\", label = \"Community login\" } }")
-            .with("access.issuers += { name = club, iss = \"" + PUBLIC_ISS + "\", sign-in { client-id = peerlink } }")
+                    + "\", label = \"Community login\", admit = [example.com] } }")
+            .with("access.issuers += { name = club, iss = \"" + PUBLIC_ISS
+                    + "\", sign-in { client-id = peerlink, admit = everyone } }")
             .with("access.issuers += { name = guests, sign-in {} }");
 
     @TempDir

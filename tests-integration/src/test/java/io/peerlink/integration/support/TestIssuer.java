@@ -51,7 +51,7 @@ public final class TestIssuer {
 
     private String entry(String settings) {
         return "access.issuers += { name = " + name + ", iss = \"" + iss() + "\", audience = " + AUDIENCE
-                + ", algorithms = [EdDSA], " + settings + " }";
+                + ", algorithms = [EdDSA], scopes = [send, receive, manage], " + settings + " }";
     }
 
     /** The public key as a JSON Web Key Set. */

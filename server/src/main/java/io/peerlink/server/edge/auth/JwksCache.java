@@ -116,7 +116,7 @@ final class JwksCache {
     }
 
     /** Skips unusable keys, as RFC 7517 recommends. A set without a usable key counts as a failed download. */
-    private static List<JwtKey> parse(String json) {
+    static List<JwtKey> parse(String json) {
         try {
             Map<String, Object>[] members = JSONObjectUtils.getJSONObjectArray(JSONObjectUtils.parse(json), "keys");
             if (members == null) {

@@ -3,18 +3,22 @@ package io.peerlink.server.edge.auth;
 import com.google.protobuf.ByteString;
 import com.nimbusds.jwt.JWTClaimsSet;
 import io.peerlink.server.config.Issuer;
+import io.peerlink.server.config.SignInSettings;
 import io.peerlink.text.EmailAddresses;
 import io.peerlink.text.IssuerNames;
 import java.util.Date;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** Interprets the claims of a JWT whose signature is valid. Unacceptable claims throw {@link JwtException}. */
 final class JwtClaims {
     /** How far the issuer's clock may be ahead. The expiry has no allowance, so that a session ends on time. */
     private static final long CLOCK_SKEW_MS = 60_000;
+
+    private static final Set<String> GOOGLE = Set.of("https://accounts.google.com", "accounts.google.com");
 
     private final Issuer issuer;
     private final JWTClaimsSet claims;
@@ -48,7 +52,7 @@ final class JwtClaims {
         // create the name, and
         // its subject always differs from the owner's.
         boolean derivedForm = issuer.derives(name);
-        boolean unverified = (!issuer.acceptsUnverified() && isUnverified(claim)) || isUnproven(claim);
+        boolean unverified = doubt(claim).isPresent();
         ByteString subject = text("sub")
                 .or(() -> Optional.of(claim).filter(any -> derivedForm && !unverified))
                 .map(JwtIssuers::hashSubject)
@@ -61,35 +65,80 @@ final class JwtClaims {
                 derived,
                 reserved,
                 unverified,
+                needsInvitation(),
                 Optional.empty());
     }
 
     /**
-     * Returns true if the JWT marks this value of the name claim as not verified. Providers also copy an address into other claims, such as
-     * {@code preferred_username}. The subject is the issuer's own identifier, whatever it looks like.
+     * Returns, for the operator, why the claims do not prove that this value of the name claim belongs to the user. Providers also copy an
+     * address into other claims, such as {@code preferred_username}. The subject is the issuer's own identifier, whatever it looks like.
      */
-    private boolean isUnverified(String value) {
-        return !issuer.nameClaim().equals("sub")
-                && Stream.of(issuer.nameClaim(), "email", "phone_number")
-                        .filter(claim ->
-                                text(claim).filter(value::equalsIgnoreCase).isPresent())
-                        // Some providers send the flag as a string.
-                        .map(claim -> String.valueOf(claims.getClaim(claim + "_verified")))
-                        .anyMatch("false"::equalsIgnoreCase);
+    Optional<String> doubt(String value) {
+        if (issuer.nameClaim().equals("sub")) {
+            return Optional.empty();
+        }
+        // A provider's users can choose their own claims. A user name that spells a derived name, or looks like an
+        // address, must not
+        // select that account.
+        if (issuer.provider().isPresent()) {
+            if (issuer.derives(value)) {
+                return Optional.of("the claim " + issuer.nameClaim() + " spells a derived name");
+            }
+            if (needsVerifiedAddress(issuer, value)
+                    && !address().equals(Optional.of(EmailAddresses.lowerAscii(value)))) {
+                return Optional.of("the claim " + issuer.nameClaim() + " is not the user's email address");
+            }
+        }
+        return Stream.of(issuer.nameClaim(), "email", "phone_number")
+                .filter(claim -> text(claim).filter(value::equalsIgnoreCase).isPresent())
+                .flatMap(claim -> doubtAbout(claim).stream())
+                .findFirst();
     }
 
-    /**
-     * The stricter rule for an issuer with a provider, whose users can choose their own claims. An address counts only with the provider's
-     * explicit flag. A user name that looks like an address, or spells a derived name, must not select that account.
-     */
-    private boolean isUnproven(String value) {
-        if (issuer.provider().isEmpty() || issuer.nameClaim().equals("sub")) {
-            return false;
+    private Optional<String> doubtAbout(String claim) {
+        if (issuer.acceptsUnverified()) {
+            return Optional.empty();
         }
-        boolean verified = EmailAddresses.isAddress(value)
-                && text("email").map(EmailAddresses::lowerAscii).equals(Optional.of(EmailAddresses.lowerAscii(value)))
-                && "true".equalsIgnoreCase(String.valueOf(claims.getClaim("email_verified")));
-        return issuer.derives(value) || (needsVerifiedAddress(issuer, value) && !verified);
+        // Some providers send the flag as a string.
+        String flag = String.valueOf(claims.getClaim(claim + "_verified")).toLowerCase(Locale.ROOT);
+        // An application that signs its own JWTs vouches for what it writes. An identity provider repeats what its user
+        // has entered.
+        boolean needsFlag = (issuer.provider().isPresent() || issuer.keys() instanceof Issuer.Jwks)
+                && (claim.equals("email") || claim.equals("phone_number"));
+        if (flag.equals("false") || (needsFlag && !flag.equals("true"))) {
+            return Optional.of("the claim " + claim + "_verified is " + (flag.equals("false") ? "false" : "absent")
+                    + "; if users cannot choose their addresses, set accept-unverified = true for the issuer");
+        }
+        // For an address that it does not host, Google's flag shows only that the user once received mail there.
+        if (claim.equals("email")
+                && GOOGLE.contains(issuer.iss())
+                && text("hd").isEmpty()
+                && !domain().equals("gmail.com")) {
+            return Optional.of(
+                    "Google vouches only for addresses at gmail.com and of Google Workspace; send this user a link");
+        }
+        return Optional.empty();
+    }
+
+    /** Returns true unless the settings let this user create an account. */
+    private boolean needsInvitation() {
+        return issuer.provider()
+                .map(SignInSettings.Provider::admit)
+                .filter(admit -> !admit.everyone()
+                        && !(admit.domains().contains(domain())
+                                && doubtAbout("email").isEmpty()))
+                .isPresent();
+    }
+
+    private Optional<String> address() {
+        return text("email").filter(EmailAddresses::isAddress).map(EmailAddresses::lowerAscii);
+    }
+
+    /** Empty without an address. */
+    private String domain() {
+        return address()
+                .map(address -> address.substring(address.indexOf('@') + 1))
+                .orElse("");
     }
 
     static boolean needsVerifiedAddress(Issuer issuer, String nameClaim) {

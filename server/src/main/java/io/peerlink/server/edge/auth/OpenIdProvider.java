@@ -19,7 +19,8 @@ import org.jspecify.annotations.Nullable;
  * Runs the authorization code flow with one issuer's provider. Every method fails with {@link ProviderException}. Thread-safe.
  *
  * <p>The page keeps one secret, and the router keeps nothing. The PKCE verifier and the nonce are hashes of that secret and the issuer's
- * name. A provider that receives another provider's code therefore learns nothing with which it could redeem that code here.
+ * name. All providers share one redirect address, so the response's parameter {@code iss} must show that a code goes to the provider that
+ * issued it (RFC 9207).
  */
 public final class OpenIdProvider {
     private static final int ID_TOKEN_LENGTH_MAX = 32_768;
@@ -34,8 +35,11 @@ public final class OpenIdProvider {
     private final JwksCache keys;
     private final Executor work;
 
-    /** @param displayName the claim {@code name}; empty if there is none */
-    public record Identity(VerifiedJwt user, String displayName) {}
+    /**
+     * @param displayName the claim {@code name}; empty if there is none
+     * @param doubt for the operator, why the user is {@linkplain VerifiedJwt#unverified unverified}; otherwise empty
+     */
+    public record Identity(VerifiedJwt user, String displayName, String doubt) {}
 
     /** @param issuers all configured issuers, which may reserve a user's name */
     OpenIdProvider(Issuer issuer, List<Issuer> issuers, Executor work, LongSupplier nanoTime) throws IOException {
@@ -71,10 +75,16 @@ public final class OpenIdProvider {
                         known.authorization() + (known.authorization().getRawQuery() == null ? "?" : "&") + query);
     }
 
-    /** Exchanges the code, and returns the user whom the provider vouches for. */
+    /**
+     * Exchanges the code, and returns the user whom the provider names.
+     *
+     * @param iss the response's parameter; empty if it has none
+     */
     public CompletableFuture<Identity> identify(
-            String code, String redirectUri, String secret, LongSupplier realMillis) {
-        return client.exchange(code, derive("verifier", secret), redirectUri)
+            String code, String iss, String redirectUri, String secret, LongSupplier realMillis) {
+        return client.metadata()
+                .thenAccept(known -> requireOwnResponse(known, iss))
+                .thenCompose(own -> client.exchange(code, derive("verifier", secret), redirectUri))
                 .thenComposeAsync(
                         tokens -> verify(tokens.get("id_token"))
                                 .thenApply(claims -> requireForThisSignIn(claims, secret, realMillis.getAsLong()))
@@ -85,11 +95,27 @@ public final class OpenIdProvider {
                         failure -> CompletableFuture.failedFuture(ProviderException.of("its ID token", failure)));
     }
 
+    /** A single provider cannot be mixed up with another, so its pages need not pass the parameter on. */
+    private void requireOwnResponse(ProviderMetadata known, String iss) {
+        if (!iss.isEmpty() && !iss.equals(issuer.iss())) {
+            throw new ProviderException(Reason.REFUSED, "the response's parameter iss names another provider");
+        }
+        if (iss.isEmpty() && known.sendsIss() && Issuer.haveSeveralProviders(issuers)) {
+            throw new ProviderException(
+                    Reason.REFUSED, "the page did not pass the response's parameter iss, which the provider announces");
+        }
+    }
+
     private CompletableFuture<JWTClaimsSet> verify(@Nullable Object idToken) {
         if (!(idToken instanceof String token)) {
             throw new ProviderException(Reason.UNAVAILABLE, "its token endpoint returned no ID token");
         }
-        return ParsedJwt.parse(token, ID_TOKEN_LENGTH_MAX).verify(ALGORITHMS, keys::find, work);
+        ParsedJwt parsed = ParsedJwt.parse(token, ID_TOKEN_LENGTH_MAX);
+        if (parsed.usesSecret()) {
+            throw new ProviderException(
+                    Reason.MISCONFIGURED, "its ID token is signed with the client secret" + ProviderMetadata.NEEDS_KEY);
+        }
+        return parsed.verify(ALGORITHMS, keys::find, work);
     }
 
     /** Applies section 3.1.3.7 of OpenID Connect Core. */
@@ -118,7 +144,9 @@ public final class OpenIdProvider {
         boolean hasUser = claims.get("name") != null || claims.get("email_verified") != null;
         boolean lacksFlag = claims.get("email_verified") == null
                 && JwtClaims.needsVerifiedAddress(issuer, String.valueOf(claims.get(issuer.nameClaim())));
-        if ((hasUser && claims.get(issuer.nameClaim()) != null && !lacksFlag)
+        boolean lacksDomain = !issuer.provider().orElseThrow().admit().domains().isEmpty()
+                && (claims.get("email") == null || claims.get("email_verified") == null);
+        if ((hasUser && claims.get(issuer.nameClaim()) != null && !lacksFlag && !lacksDomain)
                 || !(accessToken instanceof String bearer)) {
             return CompletableFuture.completedFuture(claims);
         }
@@ -139,15 +167,14 @@ public final class OpenIdProvider {
         }
         // A sign-in has the issuer's scopes, so the provider's scope claim is left out.
         JWTClaimsSet.Builder naming = new JWTClaimsSet.Builder();
-        Stream.of("sub", issuer.nameClaim(), "email", "phone_number")
+        Stream.of("sub", issuer.nameClaim(), "email", "phone_number", "hd")
                 .flatMap(claim -> Stream.of(claim, claim + "_verified"))
                 .forEach(claim -> naming.claim(claim, claims.get(claim)));
-        VerifiedJwt user = new JwtClaims(issuer, naming.build()).named(issuers, 0);
-        if (user.unverified()) {
-            throw new ProviderException(
-                    Reason.EMAIL_UNVERIFIED, "the provider has not verified the address that names the user");
-        }
-        return new Identity(user, claims.get("name") instanceof String text ? text : "");
+        JwtClaims named = new JwtClaims(issuer, naming.build());
+        return new Identity(
+                named.named(issuers, 0),
+                claims.get("name") instanceof String text ? text : "",
+                named.doubt(name.toString()).orElse(""));
     }
 
     private String derive(String purpose, String secret) {

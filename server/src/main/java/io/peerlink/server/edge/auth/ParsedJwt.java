@@ -43,6 +43,13 @@ record ParsedJwt(SignedJWT jwt, JWTClaimsSet claims) {
         return parsed;
     }
 
+    /** Returns true if the header names an algorithm with a shared secret. */
+    boolean usesSecret() {
+        return JwtAlgorithm.named(jwt.getHeader().getAlgorithm().getName())
+                .filter(JwtAlgorithm::usesSecret)
+                .isPresent();
+    }
+
     static JwtException malformed(int lengthMax) {
         return JwtException.invalid("the JWT is malformed, unsigned or longer than " + lengthMax + " characters");
     }

@@ -47,18 +47,30 @@ public final class ProviderClient {
         this.nanoTime = nanoTime;
     }
 
-    /** Succeeds if the provider is reachable, has the configured {@code iss}, serves keys, and does not refuse the client's credentials. */
-    public CompletableFuture<?> probe(String redirectUri) {
+    /** Succeeds if the provider is reachable, has the configured {@code iss}, serves usable keys, and does not refuse the client's credentials. */
+    public CompletableFuture<ProviderMetadata> probe(String redirectUri) {
         return metadata()
-                .thenCompose(known -> step("its keys", keySet()))
-                .thenCompose(keys -> exchange("probe", "probe".repeat(10), redirectUri))
-                .exceptionally(failure -> {
-                    ProviderException cause = ProviderException.of("the probe", failure);
-                    if (cause.reason() != Reason.REFUSED) {
-                        throw cause;
-                    }
-                    return Map.of();
-                });
+                .thenCompose(known -> step("its keys", keySet())
+                        .thenAccept(ProviderClient::requireUsableKey)
+                        .thenCompose(usable -> exchange("probe", "probe".repeat(10), redirectUri))
+                        .exceptionally(failure -> {
+                            ProviderException cause = ProviderException.of("the probe", failure);
+                            if (cause.reason() != Reason.REFUSED) {
+                                throw cause;
+                            }
+                            return Map.of();
+                        })
+                        .thenApply(answered -> known));
+    }
+
+    private static void requireUsableKey(String keySet) {
+        try {
+            var _ = JwksCache.parse(keySet);
+        } catch (IllegalArgumentException e) {
+            throw new ProviderException(
+                    Reason.MISCONFIGURED,
+                    "the provider publishes no usable signature key" + ProviderMetadata.NEEDS_KEY);
+        }
     }
 
     synchronized CompletableFuture<ProviderMetadata> metadata() {
@@ -120,9 +132,13 @@ public final class ProviderClient {
         // The provider's description can quote the code.
         String name = error.matches("[a-z_]{1,40}") ? error : "an error";
         throw CLIENT_ERRORS.contains(name)
-                ? new ProviderException(
-                        Reason.MISCONFIGURED, "the provider refuses client-id or the client secret (" + name + ")")
+                ? clientRefused(name)
                 : new ProviderException(Reason.REFUSED, "the provider refuses the code (" + name + ")");
+    }
+
+    private static ProviderException clientRefused(String sign) {
+        return new ProviderException(
+                Reason.MISCONFIGURED, "the provider refuses client-id or the client secret (" + sign + ")");
     }
 
     /** Returns the user's claims, or none if the provider has no such endpoint. */
@@ -149,6 +165,10 @@ public final class ProviderClient {
                         throw new ProviderException(
                                 Reason.MISCONFIGURED,
                                 "iss names no provider: " + response.uri() + " has HTTP status 404");
+                    }
+                    if (response.statusCode() == 401) {
+                        // The error's name varies: Auth0 sends access_denied.
+                        throw clientRefused("HTTP status 401");
                     }
                     try {
                         return JSONObjectUtils.parse(response.body());

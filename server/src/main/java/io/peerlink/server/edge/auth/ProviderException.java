@@ -13,7 +13,6 @@ public final class ProviderException extends RuntimeException {
     public enum Reason {
         /** The code or its ID token is not valid for this sign-in. */
         REFUSED,
-        EMAIL_UNVERIFIED,
         /** The provider did not answer, or its answer is unusable. */
         UNAVAILABLE,
         /** The provider answers, and contradicts the issuer's settings. */

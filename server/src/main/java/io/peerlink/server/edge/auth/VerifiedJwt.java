@@ -10,12 +10,18 @@ import java.util.Optional;
  * @param derived whether the holder's name was derived from the name claim
  * @param reserved whether the configuration forbids this JWT to create its name
  * @param unverified whether the issuer has not verified the name claim, so that only an existing binding to the subject proves the name
+ * @param needsInvitation whether the issuer has a provider whose setting {@code admit} gives this user no new account
  * @param plain the same JWT for a user that already has the plain name, or the name of an address with capital letters
  */
 public record VerifiedJwt(
-        Principal holder, boolean derived, boolean reserved, boolean unverified, Optional<VerifiedJwt> plain) {
+        Principal holder,
+        boolean derived,
+        boolean reserved,
+        boolean unverified,
+        boolean needsInvitation,
+        Optional<VerifiedJwt> plain) {
     VerifiedJwt unlessNamed(VerifiedJwt other) {
-        return new VerifiedJwt(holder, derived, reserved, unverified, Optional.of(other));
+        return new VerifiedJwt(holder, derived, reserved, unverified, needsInvitation, Optional.of(other));
     }
 
     public VerifiedJwt expiringAt(long expiresAtMs) {
@@ -24,6 +30,7 @@ public record VerifiedJwt(
                 derived,
                 reserved,
                 unverified,
+                needsInvitation,
                 plain);
     }
 

@@ -26,6 +26,7 @@ import io.peerlink.statemachine.StateView;
 import io.peerlink.text.FieldLimits;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 /** Translates the requests about sign-ins to commands, and their results to responses. Invalid input throws {@link RouterException}. */
 public final class SignInMapper {
@@ -61,9 +62,15 @@ public final class SignInMapper {
         return command(SignInCommand.newBuilder().setSignIn(signIn.setLink(link(link.peer(), link.hash()))));
     }
 
-    public static Command admit(Grant grant, VerifiedJwt user, ServerConfig config) {
+    /** @param invitation the link that admits the user, if it is new and needs one */
+    public static Command admit(Grant grant, VerifiedJwt user, Optional<LinkSecret> invitation, ServerConfig config) {
         SignInCommand.SignIn.Builder signIn = signIn(grant, config);
         signIn.getUserBuilder().setSubject(user.subject()).setReserved(user.reserved());
+        if (invitation.isPresent()) {
+            signIn.setInvitation(invitation.get().hash());
+        } else if (user.needsInvitation()) {
+            signIn.getUserBuilder().setAdmission(Admission.ADMISSION_NOBODY);
+        }
         return command(SignInCommand.newBuilder().setSignIn(signIn));
     }
 

@@ -51,6 +51,10 @@ public final class JwtLogin {
             ErrorCode.BAD_TOKEN,
             "the JWT's issuer has not verified the address or number that names the user",
             "verify it with the issuer and get a new JWT, or ask an operator to set accept-unverified for the issuer");
+    private static final Error NOT_INVITED = ErrorMapper.error(
+            ErrorCode.INVITE_NEEDED,
+            "the JWT's user has no account, and the issuer's setting sign-in.admit gives it none",
+            "sign in with an invitation first");
 
     private final JwtIssuers issuers;
     private final ClusterTime clock;
@@ -139,6 +143,11 @@ public final class JwtLogin {
         Optional<JwtOwner> owner = issuers.ownerOf(jwt.holder().peer());
         if (jwt.unverified() && owner.filter(jwt::isBoundBy).isEmpty()) {
             return confirmOwner(jwt, UNVERIFIED).thenCompose(bound -> requireActive(jwt.holder()));
+        }
+        if (owner.isEmpty() && jwt.needsInvitation()) {
+            // A lagging replica may lack the user, whose subject must then still be bound.
+            return confirmOwner(jwt, NOT_INVITED)
+                    .thenComposeAsync(known -> requireOwner(jwt, unlockCode, remote), work);
         }
         if (owner.isEmpty() || !jwt.isAcceptedBy(owner.get())) {
             return owner.isEmpty() || !unlockCode.isEmpty()

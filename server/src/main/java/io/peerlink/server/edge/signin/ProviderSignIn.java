@@ -11,14 +11,20 @@ import io.peerlink.server.agreement.ClusterTime;
 import io.peerlink.server.config.Issuer;
 import io.peerlink.server.config.ServerConfig;
 import io.peerlink.server.edge.auth.JwtIssuers;
+import io.peerlink.server.edge.auth.LinkSecret;
 import io.peerlink.server.edge.auth.OpenIdProvider;
 import io.peerlink.server.edge.auth.ProviderException;
+import io.peerlink.server.edge.auth.VerifiedJwt;
 import io.peerlink.server.edge.protocol.ErrorMapper;
 import io.peerlink.server.edge.protocol.RouterException;
 import io.peerlink.server.edge.protocol.SignInMapper;
 import io.peerlink.server.logging.RepeatLimiter;
+import io.peerlink.server.raft.LinearizableReads;
+import io.peerlink.statemachine.Rejection;
+import io.peerlink.statemachine.StateView;
 import java.net.SocketAddress;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
@@ -39,6 +45,7 @@ final class ProviderSignIn {
     private final ServerConfig config;
     private final SignInGrants grants;
     private final JwtIssuers issuers;
+    private final LinearizableReads reads;
     private final ClusterTime clock;
     private final Executor work;
     private final Semaphore waiting = new Semaphore(WAITING_MAX);
@@ -51,10 +58,17 @@ final class ProviderSignIn {
     /** Replaces the identity once the sign-in is committed, so that a repeat cannot create another after that one has ended. */
     private final Cache<String, SignInResponse> answered = briefCache();
 
-    ProviderSignIn(ServerConfig config, SignInGrants grants, JwtIssuers issuers, ClusterTime clock, Executor work) {
+    ProviderSignIn(
+            ServerConfig config,
+            SignInGrants grants,
+            JwtIssuers issuers,
+            LinearizableReads reads,
+            ClusterTime clock,
+            Executor work) {
         this.config = config;
         this.grants = grants;
         this.issuers = issuers;
+        this.reads = reads;
         this.clock = clock;
         this.work = work;
     }
@@ -94,26 +108,88 @@ final class ProviderSignIn {
                         () -> identify(provider, code, key)
                                 .thenComposeAsync(
                                         identity -> issuers.named(identity.user(), work)
-                                                .thenCompose(user -> {
-                                                    SignInMapper.Grant grant = new SignInMapper.Grant(
-                                                            issuer,
-                                                            user.holder().peer(),
-                                                            key,
-                                                            grants.newSalt(),
-                                                            issuer.provider()
-                                                                    .orElseThrow()
-                                                                    .lifetime(),
-                                                            request.getLabel(),
-                                                            identity.displayName());
-                                                    return grants.submit(
-                                                            grant, SignInMapper.admit(grant, user, config));
-                                                }),
+                                                .thenCompose(user -> signIn(issuer, identity, user, request, key)),
                                         work))
                 .thenApply(response -> {
                     answered.put(key, response);
                     identified.invalidate(key);
                     return response;
                 });
+    }
+
+    /** Reads the account first, so that a stranger writes nothing to the log. */
+    private CompletableFuture<SignInResponse> signIn(
+            Issuer issuer, OpenIdProvider.Identity identity, VerifiedJwt user, SignInRequest request, String key) {
+        SignInMapper.Grant grant = new SignInMapper.Grant(
+                issuer,
+                user.holder().peer(),
+                key,
+                grants.newSalt(),
+                issuer.provider().orElseThrow().lifetime(),
+                request.getLabel(),
+                identity.displayName());
+        return reads.awaitReadIndex()
+                .thenApplyAsync(
+                        passed -> reads.read(view -> {
+                            Optional<StateView.JwtOwner> owner = view.jwtOwner(grant.peer());
+                            if (user.unverified()
+                                    && owner.filter(user::isBoundBy).isEmpty()) {
+                                throw unverified(issuer, identity.doubt());
+                            }
+                            Optional<LinkSecret> invitation = owner.isEmpty()
+                                    ? admitNew(
+                                            view,
+                                            issuer,
+                                            user,
+                                            request.getCode().getInvitation())
+                                    : Optional.empty();
+                            return SignInMapper.admit(grant, user, invitation, config);
+                        }),
+                        work)
+                .thenCompose(command -> grants.submit(grant, command));
+    }
+
+    /** Throws unless the user may get an account, and returns the invitation that this uses. */
+    private Optional<LinkSecret> admitNew(StateView view, Issuer issuer, VerifiedJwt user, String invitation) {
+        if (config.access().registration() == ServerConfig.Registration.CLOSED) {
+            throw new RouterException(ErrorMapper.error(Rejection.REGISTRATION_CLOSED));
+        }
+        if (!user.needsInvitation()) {
+            return Optional.empty();
+        }
+        if (invitation.isEmpty()) {
+            log(issuer.name(), "the user has no account and no invitation, and sign-in.admit does not cover it");
+            throw new RouterException(
+                    ErrorCode.INVITE_NEEDED,
+                    "you have no account here, and a new user needs an invitation",
+                    "ask an operator for a link for new users");
+        }
+        return Optional.of(LinkSecret.parse(invitation)
+                .filter(secret -> view.signIns()
+                        .link("", secret.hash(), view.clockMs())
+                        .filter(link -> link.issuer().equals(issuer.name()))
+                        .isPresent())
+                .orElseThrow(() -> new RouterException(
+                        ErrorCode.INVITE_INVALID,
+                        "the invitation is not a link for new users of this issuer, or it is used up, expired or revoked",
+                        "ask an operator for a new one")));
+    }
+
+    private RouterException unverified(Issuer issuer, String doubt) {
+        log(issuer.name(), doubt);
+        return new RouterException(
+                ErrorCode.EMAIL_UNVERIFIED,
+                "the provider does not confirm that your email address is yours",
+                "verify it with the provider, or ask an operator for a link; the router's log has the cause");
+    }
+
+    private void log(String issuer, String cause) {
+        failures.admit(issuer + cause)
+                .ifPresent(suppressed -> LOGGER.warn(
+                        "a sign-in through the provider of issuer {} failed: {}{}",
+                        issuer,
+                        cause,
+                        RepeatLimiter.note(suppressed)));
     }
 
     private CompletableFuture<OpenIdProvider.Identity> identify(
@@ -127,9 +203,13 @@ final class ProviderSignIn {
                 any -> ask(
                                 code.getIssuer(),
                                 () -> provider.identify(
-                                        code.getCode(), code.getRedirectUri(), code.getVerifier(), clock::realMillis))
+                                        code.getCode(),
+                                        code.getIss(),
+                                        code.getRedirectUri(),
+                                        code.getVerifier(),
+                                        clock::realMillis))
                         .thenApply(found -> new OpenIdProvider.Identity(
-                                found.user(), SignInMapper.providedName(found.displayName()))));
+                                found.user(), SignInMapper.providedName(found.displayName()), found.doubt())));
         return identity.whenComplete((found, failure) -> {
             if (failure != null) {
                 identified.asMap().remove(key, identity);
@@ -154,19 +234,10 @@ final class ProviderSignIn {
         if (!(cause instanceof ProviderException provider)) {
             return failure;
         }
-        failures.admit(issuer + provider.getMessage())
-                .ifPresent(suppressed -> LOGGER.warn(
-                        "a sign-in through the provider of issuer {} failed: {}{}",
-                        issuer,
-                        provider.getMessage(),
-                        RepeatLimiter.note(suppressed)));
+        log(issuer, String.valueOf(provider.getMessage()));
         return switch (provider.reason()) {
             case REFUSED -> SignInGrants.refusal();
-            case EMAIL_UNVERIFIED ->
-                new RouterException(
-                        ErrorCode.EMAIL_UNVERIFIED,
-                        "the provider has not verified your email address",
-                        "verify it with the provider, and sign in again");
+
             case UNAVAILABLE ->
                 new RouterException(
                         ErrorCode.PROVIDER_UNAVAILABLE,

@@ -148,6 +148,8 @@ final class SignInGrants {
                                 EMAIL_UNVERIFIED,
                                 NOT_PERMITTED,
                                 REGISTRATION_CLOSED,
+                                INVITE_NEEDED,
+                                INVITE_INVALID,
                                 TOO_MANY_TOKENS -> observer.attempted(method, Result.REFUSED);
                         case RATE_LIMITED -> observer.attempted(method, Result.RATE_LIMITED);
                         case PROVIDER_UNAVAILABLE -> observer.attempted(method, Result.PROVIDER_UNAVAILABLE);

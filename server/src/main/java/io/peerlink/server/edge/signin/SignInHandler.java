@@ -47,6 +47,7 @@ public final class SignInHandler {
 
     private final ServerConfig config;
     private final WritePath writes;
+    private final LinearizableReads reads;
     private final SignInGrants grants;
     private final LinkSignIn links;
     private final ProviderSignIn providers;
@@ -54,14 +55,16 @@ public final class SignInHandler {
     public SignInHandler(EdgeContext context, WritePath writes, LinearizableReads reads) {
         this.config = context.config();
         this.writes = writes;
+        this.reads = reads;
         this.grants =
                 new SignInGrants(writes, context.random(), context.observer().signIns());
         this.links = new LinkSignIn(config, grants, reads, context.work());
-        this.providers = new ProviderSignIn(config, grants, context.issuers(), context.clock(), context.work());
+        this.providers = new ProviderSignIn(config, grants, context.issuers(), reads, context.clock(), context.work());
     }
 
     public ListSignInMethodsResponse methods() {
-        ListSignInMethodsResponse.Builder response = ListSignInMethodsResponse.newBuilder();
+        ListSignInMethodsResponse.Builder response =
+                ListSignInMethodsResponse.newBuilder().setHistory(Long.toHexString(reads.read(StateView::epoch)));
         config.access().issuers().stream()
                 .filter(issuer -> issuer.signIn().isPresent())
                 .forEach(issuer -> response.addIssuersBuilder()

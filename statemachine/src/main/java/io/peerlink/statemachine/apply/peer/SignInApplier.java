@@ -82,7 +82,7 @@ public final class SignInApplier {
         if (displaced.size() < excess) {
             return new Outcome.Refused(Rejection.TOO_MANY_TOKENS);
         }
-        Outcome outcome = command.hasLink() ? redeem(command, exists, live) : admit(user);
+        Outcome outcome = command.hasLink() ? redeem(command, exists, live) : admit(command, exists);
         if (outcome instanceof Outcome.TokenCreated) {
             state.tokens().removeIf(name, token -> token.hasExpired(state.clockMs()));
             tokens.end(name, displaced);
@@ -91,10 +91,24 @@ public final class SignInApplier {
         return outcome;
     }
 
-    /** Signs in a user for whom the provider vouches. */
-    private Outcome admit(RegisterPeer user) {
+    /** Signs in a user for whom the provider vouches. Only a new user takes a use of the invitation. */
+    private Outcome admit(SignInCommand.SignIn command, boolean exists) {
+        RegisterPeer user = command.getUser();
+        SignInLinks.Stored invitation = null;
+        if (!exists && !command.getInvitation().isEmpty()) {
+            invitation = SignInLinks.valid(state.transaction(), "", command.getInvitation(), state.clockMs());
+            if (invitation == null || !invitation.record().getIssuer().equals(user.getIssuer())) {
+                return new Outcome.Refused(Rejection.INVITE_INVALID);
+            }
+        }
         Rejection refusal = register(user);
-        return refusal != null ? new Outcome.Refused(refusal) : issue(user, SignInOrigin.ORIGIN_PROVIDER);
+        if (refusal != null) {
+            return new Outcome.Refused(refusal);
+        }
+        if (invitation != null) {
+            state.signInLinks().use(invitation);
+        }
+        return issue(user, SignInOrigin.ORIGIN_PROVIDER);
     }
 
     private Outcome redeem(SignInCommand.SignIn command, boolean exists, List<TokenView> live) {

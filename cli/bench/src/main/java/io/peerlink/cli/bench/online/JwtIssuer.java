@@ -39,7 +39,8 @@ public final class JwtIssuer {
     /** Writes the secret to the directory, and returns the configuration with which a router trusts this issuer. */
     public String install(Path directory) throws IOException {
         Path file = Files.write(OwnerOnly.file(directory.resolve("jwt-secret")), secret);
-        return "access.issuers = [ { name = bench, iss = bench, audience = peerlink, algorithms = [HS256], secret-file = \""
+        return "access.issuers = [ { name = bench, iss = bench, audience = peerlink, algorithms = [HS256],"
+                + " scopes = [send, receive, manage], secret-file = \""
                 + file.toAbsolutePath() + "\" } ]\n";
     }
 

@@ -41,7 +41,16 @@ public final class SignInRoutes {
                         .withFields("issuer", "redirect_uri")
                         .withAccess(Route.Access.PUBLIC),
                 Route.of("POST /v1/sign-ins", SignInRoutes::signIn)
-                        .withFields("link", "display_name", "issuer", "redirect_uri", "code", "verifier", "label")
+                        .withFields(
+                                "link",
+                                "display_name",
+                                "issuer",
+                                "redirect_uri",
+                                "code",
+                                "verifier",
+                                "iss",
+                                "invitation",
+                                "label")
                         .withAccess(Route.Access.PUBLIC),
                 Route.of(
                         "GET /v1/sign-ins",
@@ -68,7 +77,9 @@ public final class SignInRoutes {
                         Json.array(
                                 methods.getIssuersList(),
                                 issuer -> Json.object(
-                                        "issuer", issuer.getName(), "provider", Json.orNull(issuer.getProvider()))))));
+                                        "issuer", issuer.getName(), "provider", Json.orNull(issuer.getProvider()))),
+                        "history",
+                        Json.ifNotEmpty(methods.getHistory()))));
     }
 
     private static CompletableFuture<Reply> preview(Exchange exchange) {
@@ -111,13 +122,18 @@ public final class SignInRoutes {
                     "pass link, or all of " + String.join(", ", CODE_FIELDS));
         }
         if (fields.has("link")) {
+            if (fields.has("iss") || fields.has("invitation")) {
+                throw Problem.badRequest("iss and invitation belong to a provider's code", "omit them with a link");
+            }
             request.setLink(fields.text("link"));
         } else {
             request.getCodeBuilder()
                     .setIssuer(fields.text("issuer"))
                     .setRedirectUri(fields.text("redirect_uri"))
                     .setCode(fields.text("code"))
-                    .setVerifier(fields.text("verifier"));
+                    .setVerifier(fields.text("verifier"))
+                    .setIss(fields.optionalText("iss").orElse(""))
+                    .setInvitation(fields.optionalText("invitation").orElse(""));
         }
         return exchange.callIdempotent(Operations.SIGN_IN, request::build).thenApply(signedIn -> {
             exchange.connection().authenticated(signedIn.getPeer());
