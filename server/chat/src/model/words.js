@@ -7,7 +7,9 @@ const OFFLINE = "The chat cannot be reached right now. Check your connection, an
 const BY_CODE = {
   BAD_SIGN_IN: "This link has already been used or has expired. Ask for a new one.",
   SIGN_IN_DENIED: "The sign-in was cancelled. You can try again.",
-  EMAIL_UNVERIFIED: "Confirm your email address with your sign-in service first, and then try again.",
+  EMAIL_UNVERIFIED: "Your sign-in service cannot confirm that this email address is yours. Confirm it there if you can, or ask the person who runs this chat for a sign-in link.",
+  INVITE_NEEDED: "That account is not a member of this chat. If you joined with another email address, switch to it at your sign-in service. Otherwise ask the person who runs this chat for an invitation.",
+  INVITE_INVALID: "This invitation has been used up or has expired. Ask for a new one.",
   PROVIDER_UNAVAILABLE: "The sign-in service is not answering. Try again in a few minutes.",
   REGISTRATION_CLOSED: `This chat does not accept new members. ${ASK}`,
   SUSPENDED: `Your account is suspended. ${ASK}`,

@@ -4,14 +4,19 @@ import { Store } from "../lib/store.js";
 import { storageOf } from "../model/session.js";
 import { explaining } from "../model/words.js";
 
-/** @typedef {{name: string, token: string}} Credential */
+/** @typedef {{history?: string, issuers: string[]}} Home the cluster that last accepted a credential, and its issuers at that time */
+/** @typedef {{name: string, token: string, home?: Home}} Credential */
 /** @typedef {{secret: string, key: string, attempted?: boolean, displayName?: string}} OpenedLink */
 
 const STORAGE_KEY = "chat.account";
+const REFUSALS = ["BAD_TOKEN", "WRONG_KEY"];
 const PROVIDER_WORDS = {
   BAD_SIGN_IN: "The sign-in took too long or was interrupted. Try again.",
   NOT_PERMITTED: "This account cannot sign in here. Ask the person who runs this chat.",
 };
+
+/** Whether the routers do not accept the token that a request carried. */
+export const isRefusal = (/** @type {any} */ error) => REFUSALS.includes(error?.code);
 
 /** This browser's credential, and the sign-in that is in progress. All tabs share the account. */
 export class Account extends Store {
@@ -19,6 +24,8 @@ export class Account extends Store {
   error;
   /** True while a return from the provider is being checked. */
   finishing = false;
+  /** @type {string | undefined} the token that was last refused, but not by the cluster that issued it */
+  #stranded;
   #site;
   #credential = new Saved("localStorage", STORAGE_KEY, /** @type {Credential | undefined} */ (undefined));
   /** The link leaves the address at once, and waits here for the click. With its key, a reload can repeat the request. */
@@ -42,6 +49,11 @@ export class Account extends Store {
     return this.#credential.value;
   }
 
+  /** True while the sign-in is kept although the routers at this address refuse it. */
+  get isStranded() {
+    return this.#stranded !== undefined && this.#stranded === this.credential?.token;
+  }
+
   get link() {
     return this.#link.value;
   }
@@ -63,14 +75,18 @@ export class Account extends Store {
   }
 
   dropLink() {
+    this.error = undefined;
     this.#link.value = undefined;
     this.changed();
   }
 
-  /** @param {string} issuer */
-  async startWithProvider(issuer) {
+  /**
+   * @param {string} issuer
+   * @param {string} [invitation] the secret of a link for new users
+   */
+  async startWithProvider(issuer, invitation) {
     this.#destination.value = location.hash;
-    location.assign((await (await this.api()).start(issuer)).url);
+    location.assign((await (await this.api()).start(issuer, { invitation })).url);
   }
 
   /**
@@ -87,12 +103,43 @@ export class Account extends Store {
   }
 
   /**
-   * Forgets a sign-in that the routers no longer accept. The drafts stay for the user's next sign-in.
+   * Notes which cluster has accepted the sign-in.
+   * @param {string} token
+   */
+  async accepted(token) {
+    this.#stranded = undefined;
+    try {
+      const home = await this.#readHome(token);
+      const credential = this.credential;
+      if (!home.refuses && credential?.token === token) this.#credential.value = { ...credential, home: { history: home.history, issuers: home.issuers } };
+    } catch {
+      // The next connection notes it.
+    }
+  }
+
+  /**
+   * Forgets a refused sign-in if its own cluster has ended it. The drafts stay for the user's next sign-in. Any other cluster, or one
+   * that lacks the issuer, is an operator's slip, after whose repair the token works again.
    * @param {string} token
    * @param {unknown} error
    */
-  expire(token, error) {
-    if (this.credential?.token === token) this.#leave(error);
+  async refused(token, error) {
+    const now = await this.#readHome(token).catch(() => undefined);
+    if (this.credential?.token !== token || !now?.refuses) return;
+    const { home } = this.credential;
+    if (home?.history && home.history === now.history && home.issuers.every((issuer) => now.issuers.includes(issuer))) return this.#leave(error);
+    this.#stranded = token;
+    this.changed();
+  }
+
+  /**
+   * The cluster may have been exchanged since it accepted or refused the token, so the token is presented again.
+   * @param {string} token
+   */
+  async #readHome(token) {
+    const { history, issuers } = await (await this.api()).methods();
+    const refuses = await new HttpApi({ url: await this.#site.urls(), token }).me().then(() => false, (error) => isRefusal(error) || Promise.reject(error));
+    return { history, issuers: issuers.map(({ issuer }) => issuer), refuses };
   }
 
   /** @param {unknown} error */
@@ -116,6 +163,7 @@ export class Account extends Store {
     const secret = signInSecret(location.href);
     if (!secret) return;
     if (this.link?.secret !== secret) this.#link.value = { secret, key: newSignInKey() };
+    this.error = undefined;
     history.replaceState(null, "", withoutSignIn(location.href));
     this.changed();
   }
@@ -127,7 +175,10 @@ export class Account extends Store {
     this.finishing = true;
     try {
       const signIn = await (await this.api()).finish(returned).catch(explaining(PROVIDER_WORDS));
-      if (signIn) await this.#enter(signIn);
+      if (signIn) {
+        await this.#enter(signIn);
+        this.#link.value = undefined;
+      }
     } catch (error) {
       this.error = error;
     }

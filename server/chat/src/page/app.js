@@ -7,13 +7,14 @@ import { Navigation } from "../model/routes.js";
 import { describe } from "../model/words.js";
 import { Shell } from "../shell.js";
 import { Empty, Loading } from "../ui/states.js";
-import { Account } from "./account.js";
+import { Account, isRefusal } from "./account.js";
 import { Card, LinkScreen, SignInScreen } from "./welcome.js";
 
 /** @import { Host } from "../context.js" */
 /** @import { Site } from "../model/connection.js" */
 /** @import { SessionOptions } from "../model/session.js" */
 
+const REFUSED_RETRY_MS = 10_000;
 const savedTheme = new Saved("localStorage", "chat.theme", "");
 
 /**
@@ -37,8 +38,14 @@ export function SignInApp({ site, onTheme }) {
   const connection = useStore(useOwned(() => (token ? new Connection(site, { token }) : undefined), [site, token, attempts]));
   const session = connection?.session;
   useStore(session?.people);
-  const code = /** @type {any} */ (connection?.error)?.code;
-  useEffect(() => void (token && connection?.ended && ["BAD_TOKEN", "WRONG_KEY"].includes(code) && account.expire(token, connection.error)), [connection?.ended]);
+  const refused = connection?.ended && isRefusal(connection.error);
+  useEffect(() => void (token && session && account.accepted(token)), [session]);
+  useEffect(() => {
+    if (!token || !refused) return undefined;
+    void account.refused(token, connection.error);
+    const timer = setTimeout(() => setAttempts(attempts + 1), REFUSED_RETRY_MS);
+    return () => clearTimeout(timer);
+  }, [connection, refused]);
 
   const [theme, setTheme] = useState(savedTheme.value);
   useLayoutEffect(() => onTheme((savedTheme.value = theme)), [theme]);
@@ -46,9 +53,10 @@ export function SignInApp({ site, onTheme }) {
   useEffect(() => void (session || showStatus(0, "")), [session]);
   const shell = useMemo(() => session && html`<${Shell} key=${session} session=${session} navigation=${navigation} host=${host} />`, [session, host]);
 
-  if (account.link) return html`<${LinkScreen} key=${account.link.secret} account=${account} link=${account.link} signedInAs=${session?.people.nameOf(session.name)} />`;
   if (account.finishing) return html`<${Loading} />`;
-  if (!connection) return html`<${SignInScreen} account=${account} />`;
+  if (account.link) return html`<${LinkScreen} key=${account.link.secret} account=${account} link=${account.link} signedInAs=${session?.people.nameOf(session.name)} />`;
+  if (!connection || (account.isStranded && !session && (refused || !connection.ended))) return html`<${SignInScreen} account=${account} />`;
+  if (refused) return html`<${Connecting} error=${undefined} />`;
   if (!connection.ended) return shell ?? html`<${Connecting} error=${connection.error} />`;
   return html`
     <${Card} title="The chat has stopped">

@@ -29,6 +29,7 @@ export function SignInScreen({ account }) {
   return html`
     <${Card} title="Sign in to chat">
       <${ErrorNote} error=${start.error ?? account.error} />
+      ${account.isStranded && html`<p class="note" role="alert">This chat does not recognize your sign-in. If it is being moved or repaired, keep this page open, and you will be back in as soon as it returns. Otherwise sign in again.</p>`}
       ${polled(methods, (issuers) => {
         const providers = issuers.filter(({ provider }) => provider);
         if (issuers.length === 0) return html`<p class="muted">Signing in has not been set up here yet. The person who runs this chat can turn it on, as the manual's page "Signing in" shows.</p>`;
@@ -47,12 +48,20 @@ export function SignInScreen({ account }) {
  * @param {{account: Account, link: import("./account.js").OpenedLink, signedInAs: string | undefined}} props `signedInAs` is a display name
  */
 export function LinkScreen({ account, link, signedInAs }) {
-  const preview = usePoll(async () => (await account.api()).previewLink(link.secret), []);
+  const preview = usePoll(async () => {
+    const api = await account.api();
+    const previewed = await api.previewLink(link.secret);
+    // A link for new users is also an invitation to sign in through its issuer's provider.
+    const provider = previewed.name ? undefined : (await api.methods()).issuers.find(({ issuer }) => issuer === previewed.issuer)?.provider;
+    return { ...previewed, provider };
+  }, []);
+  const start = useAction((/** @type {string} */ issuer) => account.startWithProvider(issuer, link.secret));
   const redeem = useAction((/** @type {string | undefined} */ displayName) => account.redeemLink(displayName));
   // The page was reloaded before the answer to its click arrived.
   useEffect(() => void (link.attempted && redeem.run(link.displayName)), []);
-  const current = account.credential?.name;
-  const isOwn = current !== undefined && preview.data?.name === current;
+  const current = account.isStranded ? undefined : account.credential?.name;
+  // A saved sign-in may no longer work, so only an open session makes its user's link unnecessary.
+  const isOwn = signedInAs !== undefined && preview.data?.name === current;
   useEffect(() => void (isOwn && !redeem.busy && account.dropLink()), [isOwn]);
 
   const stay = html`<button type="button" class="button large" onClick=${() => account.dropLink()}>${current ? html`Stay signed in${signedInAs && html` as <bdi>${signedInAs}</bdi>`}` : "Back"}</button>`;
@@ -66,16 +75,22 @@ export function LinkScreen({ account, link, signedInAs }) {
       <//>
     `;
   }
-  const { name, display_name: displayName, needs_display_name: asksName } = preview.data;
+  const { name, issuer, provider, display_name: displayName, needs_display_name: asksName } = preview.data;
   return html`
     <${Card} title=${displayName ? html`Welcome, <bdi>${displayName}</bdi>` : "Welcome"} emblem=${displayName ? html`<${Initials} name=${displayName} seed=${name} size="large" />` : undefined}>
       <form class="stack" onSubmit=${(/** @type {SubmitEvent} */ event) => redeem.run(fieldsOf(event).name || undefined)}>
-        ${current && html`<p class="note">This link is for another account. If you continue, ${signedInAs ? html`<bdi>${signedInAs}</bdi> is` : "you are"} signed out on this device.</p>`}
+        ${current && name !== current && html`<p class="note">This link is for another account. If you continue, ${signedInAs ? html`<bdi>${signedInAs}</bdi> is` : "you are"} signed out on this device.</p>`}
+        ${provider &&
+        html`
+          <${ErrorNote} error=${start.error ?? account.error} />
+          <button type="button" class="button primary large" disabled=${start.busy} onClick=${() => start.run(issuer)}>Continue with ${provider}</button>
+          <p class="muted">Or join without ${provider}. You then need a link for each further device.</p>
+        `}
         ${asksName
-          ? html`<label>What should people call you?<input name="name" required autofocus maxlength="64" dir="auto" autocomplete="name" /></label>`
+          ? html`<label>What should people call you?<input name="name" required autofocus=${!provider} maxlength="64" dir="auto" autocomplete="name" /></label>`
           : !current && html`<p class="muted">You stay signed in on this device.</p>`}
         <${ErrorNote} error=${redeem.error} />
-        <button class="button primary large" disabled=${redeem.busy}>${displayName ? html`Continue as <bdi>${displayName}</bdi>` : "Join the chat"}</button>
+        <button class=${provider ? "button large" : "button primary large"} disabled=${redeem.busy}>${displayName ? html`Continue as <bdi>${displayName}</bdi>` : "Join the chat"}</button>
         ${current && stay}
       </form>
     <//>

@@ -8,6 +8,7 @@ import io.peerlink.integration.support.RouterProcesses;
 import io.peerlink.integration.support.TestCluster;
 import io.peerlink.integration.support.Tools;
 import io.peerlink.net.LocalPorts;
+import io.peerlink.testkit.TestRouter;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Comparator;
@@ -56,6 +57,13 @@ final class ChatAppIT {
     @Test
     void aProviderSignsAVisitorIn() throws Exception {
         run("provider.js", Map.of("PROVIDER_ISS", PROVIDER_ISS));
+    }
+
+    @Test
+    void aSignInOutlastsAnEmptyClusterAtTheSameAddress() throws Exception {
+        try (TestRouter empty = TestRouter.start("access.issuers += { name = club, sign-in {} }")) {
+            run("other-cluster.js", Map.of("EMPTY_URL", empty.webAddress().toString()));
+        }
     }
 
     @Test
