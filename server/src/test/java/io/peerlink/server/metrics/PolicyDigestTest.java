@@ -50,9 +50,18 @@ final class PolicyDigestTest {
     @Test
     void coversIssuersInAnyOrder() {
         assertThat(issuers(issuer("a", SECRET), issuer("b", SECRET)))
-                .isEqualTo(issuers(issuer("b", SECRET), issuer("a", SECRET + ", scopes = [manage, send, receive]")))
+                .isEqualTo(issuers(issuer("b", SECRET), issuer("a", SECRET + ", scopes = [self, send, receive]")))
                 .isNotEqualTo(issuers(issuer("a", SECRET), issuer("b", SECRET + ", scopes = [send]")))
                 .isNotEqualTo(issuers(issuer("a", SECRET)));
+    }
+
+    @Test
+    void coversWhomAProviderAdmits() {
+        String issuer = "{ name = a, iss = \"https://id.invalid\", sign-in { client-id = a, admit = %s } }";
+
+        assertThat(Stream.of("invited", "everyone", "[a.test]", "[b.test]")
+                        .map(admit -> issuers(issuer.formatted(admit))))
+                .doesNotHaveDuplicates();
     }
 
     @Test
