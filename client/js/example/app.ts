@@ -32,7 +32,6 @@ const jwtSecret = Buffer.from(
 
 const shop = await connect({
   url,
-  exactStates: true,
   token: setting("PEERLINK_TOKEN"),
 });
 const backEnd = shop.http.backEnd("shop");
@@ -131,7 +130,6 @@ async function onPost(
 async function logIn(user: User): Promise<PeerLinkClient> {
   const client = await connect({
     url,
-    exactStates: true,
     token: () => issueJwt(user),
   });
   client.subscribe((message) =>

@@ -7,7 +7,7 @@ import { clusterChanged, PeerLinkError, unavailable } from "./errors.js";
 import { requireHandler } from "./handlers.js";
 import { HttpApi } from "./http.js";
 import { LiveEvents } from "./live/events.js";
-import { number, parseId, sendRequest, withoutCancellation } from "./messages.js";
+import { number, parseId, sendRequest } from "./messages.js";
 import { limitsOf, reportUnknownOptions, urlsOf, webSocketOf } from "./options.js";
 import { Outbox } from "./outbox.js";
 import { Queue } from "./queue.js";
@@ -177,7 +177,6 @@ export class PeerLinkClient {
    * @returns {Promise<Scheduled>}
    */
   async schedule(to, content, options) {
-    this.http.reportCancellations = true;
     return /** @type {Promise<Scheduled>} */ (this.#submit(scheduleRequest(to, content, { ...options })));
   }
 
@@ -198,7 +197,7 @@ export class PeerLinkClient {
   }
 
   /**
-   * Sends a request, and resolves with its first reply. It rejects with TIMEOUT, FAILED or, with `exactStates`, CANCELLED.
+   * Sends a request, and resolves with its first reply. It rejects with TIMEOUT, FAILED or CANCELLED.
    * `error.outcome` has the request's state. A channel refuses a request with NO_RECIPIENTS.
    * @param {string} to
    * @param {string | Uint8Array} content
@@ -335,14 +334,13 @@ export class PeerLinkClient {
    */
   onNotice(listener) {
     requireHandler(listener);
-    this.http.reportCancellations = true;
     this.#noticeListeners.add(listener);
     return () => void this.#noticeListeners.delete(listener);
   }
 
   /**
    * Waits for a message that this peer sent. The promises resolve with the recipient or the job's worker, and reject with the code LEFT,
-   * EXPIRED, FAILED or, with `exactStates`, CANCELLED. Only a group message needs `peer`. For a channel's message, they reject with
+   * EXPIRED, FAILED or CANCELLED. Only a group message needs `peer`. For a channel's message, they reject with
    * NO_RECIPIENTS.
    * @param {string} id
    * @returns {Record<"delivered" | "read", (peer?: string, options?: {timeoutMs?: number}) => Promise<string>>}
@@ -532,8 +530,7 @@ export class PeerLinkClient {
 
   /** @param {Receipt} receipt */
   #onReceipt(receipt) {
-    const reported = this.http.reportCancellations ? receipt : withoutCancellation(receipt);
-    this.#receiptListeners.forEach((listener) => this.#notify(listener, reported));
+    this.#receiptListeners.forEach((listener) => this.#notify(listener, receipt));
   }
 
   /** @param {Attached} attached */

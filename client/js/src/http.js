@@ -94,8 +94,6 @@ export class HttpApi {
     this.#credentials = credentials ?? new Credentials(options.token, limitsOf(options));
     this.#fetch = (options.fetch ?? globalThis.fetch).bind(globalThis);
     this.#timeoutMs = limitsOf(options).requestTimeoutMs;
-    /** Whether a cancellation has the state CANCELLED instead of EXPIRED. The option `exactStates` sets it. */
-    this.reportCancellations = Boolean(options.exactStates || options.reportCancellations);
     /**
      * This peer's own webhook.
      * @readonly
@@ -300,10 +298,8 @@ export class HttpApi {
       throw new PeerLinkError("UNKNOWN_MESSAGE", `${self} is not a participant of ${conversation}`, { hint: "check the message id" });
     }
     const name = first === self ? (second ?? first) : first;
-    // A router of release 0.2.0 would refuse the parameter `cancellations`.
     /** @type {Status} */
     const status = await this.request("GET", `/v1/conversations/${segment(name)}/messages/${sequence}/status`, { query: page });
-    if (!this.reportCancellations) return status;
     return { ...status, recipients: status.recipients.map(withCancellation), ...(status.job && { job: withCancellation(status.job) }) };
   }
 
@@ -313,7 +309,6 @@ export class HttpApi {
    * @returns {Promise<Status>} shows for whom the cancellation came in time
    */
   async cancel(id) {
-    this.reportCancellations = true;
     return this.request("POST", `${messagePath(id)}/cancel`);
   }
 
@@ -323,7 +318,6 @@ export class HttpApi {
    * @returns {Promise<Status>}
    */
   async retract(id) {
-    this.reportCancellations = true;
     return this.request("DELETE", messagePath(id));
   }
 

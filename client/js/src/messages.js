@@ -239,22 +239,13 @@ export function toReceipt(receipt) {
 }
 
 /**
- * Restores the state CANCELLED, which routers report as EXPIRED with a flag for the sake of older clients.
+ * Restores the state CANCELLED, which routers before version 0.9.0 report as EXPIRED with a flag.
  * @template {{state: string, cancelled?: boolean}} T
  * @param {T} status
  * @returns {T}
  */
 export function withCancellation(status) {
   return status.cancelled ? { ...status, state: "CANCELLED" } : status;
-}
-
-/**
- * Reports a cancellation as EXPIRED, for programs that do not know the state CANCELLED.
- * @param {Receipt} receipt
- * @returns {Receipt}
- */
-export function withoutCancellation(receipt) {
-  return receipt.state === "CANCELLED" ? { ...receipt, state: "EXPIRED" } : receipt;
 }
 
 /**

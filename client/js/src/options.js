@@ -12,9 +12,8 @@ import { reportUnknown } from "./unknown-options.js";
  * @property {(error: PeerLinkError) => void} [onError] gets the errors that belong to no call; the default is `console.error`
  * @property {(state: State) => void} [onState]
  * @property {boolean} [autoConfirm] the client subscribes by itself, and confirms each message once it has called the `onMessage` listeners
- * @property {boolean} [exactStates] reports every state as it is, and new programs should set it. Otherwise a cancellation appears as
- *     EXPIRED until the first call of `cancel`, `retract`, `schedule` or `onNotice`
- * @property {boolean} [reportCancellations] has the same effect as `exactStates`
+ * @property {boolean} [exactStates] has no effect: the client always reports every state as it is
+ * @property {boolean} [reportCancellations] has no effect either
  * @property {number} [connectTimeoutMs] how long `connect` keeps trying
  * @property {number} [attachTimeoutMs] how long one router may take to accept a session
  * @property {number} [requestTimeoutMs] how long a send or an HTTP request may go without progress

@@ -107,12 +107,12 @@ export class Requests {
     const path = `/v1/conversations/${conversation}/messages/${sequence}/reply`;
     const request = (/** @type {number} */ waitMs) =>
       this.#host.http.request("GET", path, { query: { wait: `${waitMs}ms` }, timeoutMs: waitMs + GRACE_MS, signal });
-    const isFinal = (/** @type {ReplyPoll} */ { reply, state }) => Boolean(reply) || ["FAILED", "EXPIRED", "LEFT"].includes(state);
+    const isFinal = (/** @type {ReplyPoll} */ { reply, state }) => Boolean(reply) || ["FAILED", "EXPIRED", "CANCELLED", "LEFT"].includes(state);
     for (let failures = 0; !signal.aborted; ) {
       const waitMs = Math.ceil(Math.max(0, Math.min(deadline - performance.now(), WAIT_MAX_MS)));
       try {
         const response = await longPoll(request, { waitMs, signal, isFinal });
-        if (isFinal(response) || waitMs < WAIT_MAX_MS) return this.#host.http.reportCancellations ? withCancellation(response) : response;
+        if (isFinal(response) || waitMs < WAIT_MAX_MS) return withCancellation(response);
       } catch (error) {
         if (!signal.aborted && !isTransient(error)) throw error;
         await sleep(backoff(failures++, 50, 1_000), signal);

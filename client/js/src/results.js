@@ -34,7 +34,6 @@
  */
 
 /**
- * CANCELLED appears only in the response to a cancellation or a retraction, and with cancellations=true.
  * @typedef {"SENT" | "DELIVERED" | "READ" | "LEFT" | "EXPIRED" | "FAILED" | "CANCELLED"} DeliveryState
  */
 
@@ -123,7 +122,7 @@
  * Present if the conversation is a queue.
  * @typedef {object} JobStatus
  * @property {"READY" | "DELAYED" | "LEASED" | "CONFIRMED" | "DEAD" | "FAILED" | "EXPIRED" | "CANCELLED"} state
- * @property {boolean} [cancelled] Present if the state is CANCELLED, or EXPIRED in its place.
+ * @property {boolean} [cancelled] Present if the state is CANCELLED.
  * @property {boolean} [cancel_requested] Present with LEASED if any result but a confirmation cancels the job.
  * @property {string} [order_key]
  * @property {number} attempts
@@ -211,7 +210,7 @@
  * @typedef {object} RecipientStatus
  * @property {string} peer
  * @property {DeliveryState} state
- * @property {boolean} [cancelled] Present if the state is CANCELLED, or EXPIRED in its place.
+ * @property {boolean} [cancelled] Present if the state is CANCELLED.
  * @property {string} at
  * @property {string | null} delivered_at
  * @property {string} [reason] With FAILED: why the recipient or worker gave up.

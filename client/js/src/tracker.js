@@ -1,5 +1,5 @@
 import { PeerLinkError } from "./errors.js";
-import { parseId, withoutCancellation } from "./messages.js";
+import { parseId } from "./messages.js";
 import { positive } from "./options.js";
 import { backoff } from "./time.js";
 import { reportUnknown } from "./unknown-options.js";
@@ -73,7 +73,7 @@ export class Tracker {
       for (const receipt of this.#recent.filter((each) => covers(each, waiter))) {
         // A failed job may have been retried since, so only its status is reliable.
         if (receipt.job && receipt.state === "FAILED") waiter.pollAt = 0;
-        else advance(waiter, this.#reported(receipt));
+        else advance(waiter, receipt);
       }
       this.#schedule();
     });
@@ -82,7 +82,7 @@ export class Tracker {
   /** @param {Receipt} receipt */
   record(receipt) {
     if (this.#recent.push(receipt) > RECENT_RECEIPTS_MAX) this.#recent.shift();
-    for (const waiter of this.#waiters) if (covers(receipt, waiter)) advance(waiter, this.#reported(receipt));
+    for (const waiter of this.#waiters) if (covers(receipt, waiter)) advance(waiter, receipt);
   }
 
   /** @param {PeerLinkError} error */
@@ -90,11 +90,6 @@ export class Tracker {
     this.#failure = error;
     clearTimeout(this.#timer);
     for (const waiter of this.#waiters) waiter.finish(error);
-  }
-
-  /** @param {Receipt} receipt */
-  #reported(receipt) {
-    return this.#http.reportCancellations ? receipt : withoutCancellation(receipt);
   }
 
   /** @param {number} polls */

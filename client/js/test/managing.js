@@ -53,7 +53,7 @@ test("a token has its scopes until it is revoked", async (t) => {
 });
 
 test("a dead letter blocks its order key until it is purged", async (t) => {
-  const client = await peer(t, urls, { exactStates: true });
+  const client = await peer(t, urls);
   const queue = client.queue(`${client.name}-jobs`);
   await queue.ensure({ onDead: "block" });
   queue.work((job) => (job.text === "bad" ? job.reject("corrupt") : job.reply(job.orderKey)), { instance: "pod 1" });

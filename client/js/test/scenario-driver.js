@@ -37,7 +37,7 @@ async function run({ token, verb, target, text, ...step }) {
   if (!peers.has(token)) peers.set(token, { calls: [] });
   const peer = peers.get(token);
   const onError = (error) => (peer.error = error);
-  const client = await (peer.client ??= connect({ url: process.argv[2], exactStates: true, token, requestTimeoutMs: step.patience, onError }));
+  const client = await (peer.client ??= connect({ url: process.argv[2], token, requestTimeoutMs: step.patience, onError }));
   const handler = (message) => handle(peer, message);
   const options = { ttlMs: step.ttl, idempotencyKey: step.once, orderKey: step.key };
   const verbs = {

@@ -81,7 +81,7 @@ test("a cancelled message does not reach the handler, and a retraction is announ
 
 test("a queue is paused, listed and purged, and a running job is cancelled", async (t) => {
   const errors = [];
-  const owner = await peer(t, urls[1], { reportCancellations: true });
+  const owner = await peer(t, urls[1]);
   const worker = await peer(t, urls[2], { onError: (error) => errors.push(error) });
   const queue = owner.queue(`${owner.name}-jobs`);
   await queue.create({ paused: true });

@@ -92,31 +92,23 @@ test("without the signal, an extension aborts only the cancelled job of its leas
   assert.deepEqual([signals[1].reason.code, cluster.errors, cluster.socket.sent("watch")], ["CANCELLED", [], []]);
 });
 
-const OPT_INS = [
-  ["nothing", {}, () => {}, "EXPIRED"],
-  ["the option", { reportCancellations: true }, () => {}, "CANCELLED"],
-  ["cancel", {}, (client) => client.cancel("alice~bob/9"), "CANCELLED"],
-  ["retract", {}, (client) => client.http.retract("alice~bob/9"), "CANCELLED"],
-  ["schedule", {}, (client) => assert.rejects(client.schedule("bob", "", {}), TypeError), "CANCELLED"],
-  ["onNotice", {}, (client) => client.onNotice(() => {}), "CANCELLED"],
-];
-
-for (const [optIn, options, call, state] of OPT_INS) {
-  test(`after ${optIn}, a cancellation is reported as ${state}`, async (t) => {
+// A router of version 0.8.0 answers with EXPIRED and a flag. The options have no effect.
+for (const [answered, options] of [["CANCELLED", {}], ["EXPIRED", {}], ["CANCELLED", { exactStates: false, reportCancellations: false }]]) {
+  test(`a cancellation that the router calls ${answered} is CANCELLED, with the options ${JSON.stringify(options)}`, async (t) => {
+    const state = "CANCELLED";
     const cluster = clusterOf(14);
-    const ended = { peer: "bob", state: "EXPIRED", cancelled: true };
+    const ended = { peer: "bob", state: answered, cancelled: true };
     // The response to both the status query and the wait for a reply.
     cluster.status = { ...ended, recipients: [ended], job: ended };
     const client = await cluster.connect(t, options);
     const receipts = [];
     client.onReceipt((receipt) => receipts.push(receipt.state));
     client.subscribeToReceipts();
-    await call(client);
 
     const request = client.request("bob", "question");
     await eventually(() => cluster.socket.sends.length === 1);
     cluster.socket.accept(1);
-    await assert.rejects(request, (error) => error.code === (state === "EXPIRED" ? "TIMEOUT" : state) && error.outcome.state === state);
+    await assert.rejects(request, (error) => error.code === state && error.outcome.state === state);
     const waiting = client.track("alice~bob/1").delivered();
     const receipt = { kind: "EXPIRED", cancelled: true, peer: "bob", conversation: "alice~bob", from_sequence: "1", up_to_sequence: "1" };
     cluster.socket.push({ deliveries: { deliveries: [{ inbox_sequence: "1", receipt }], up_to_inbox_sequence: "1" } });

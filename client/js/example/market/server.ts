@@ -33,7 +33,7 @@ export async function startBackEnd({
   port: number;
   photoFolder: string;
 }) {
-  const market = await connect({ url: urls, token, exactStates: true });
+  const market = await connect({ url: urls, token });
   const issuer = market.http.backEnd("market");
   const offences = new Map<string, number>();
 

@@ -52,7 +52,6 @@ export class ChatSession extends Store {
       url: urls,
       token,
       autoConfirm: true,
-      exactStates: true,
       requestTimeoutMs: 10_000,
       reconnectMaxMs: 2_000,
       onState: (state) => session && session.#setConnected(state === "connected"),

@@ -53,7 +53,6 @@ export async function logIn(
     url: urls,
     token,
     autoConfirm: true,
-    exactStates: true,
     onState,
     onError: listeners.onError,
   });

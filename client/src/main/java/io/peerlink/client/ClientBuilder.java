@@ -56,8 +56,6 @@ public final class ClientBuilder {
     private boolean ownConnection;
     private @Nullable Path endToEndDirectory;
     private boolean keepsPublishedKey;
-    private boolean reportFailures;
-    private boolean reportCancellations;
 
     ClientBuilder() {}
 
@@ -294,31 +292,19 @@ public final class ClientBuilder {
         return this;
     }
 
-    /**
-     * Reports a rejected message or a dead letter as FAILED in receipts and statuses, and as MESSAGE_FAILED in trackers. By
-     * default the client reports it as EXPIRED and MESSAGE_EXPIRED, until the application uses {@link PeerLinkClient#queue} or
-     * {@link PeerLinkClient#request}.
-     */
+    /** Has no effect: the client always reports FAILED. */
     public ClientBuilder reportFailures() {
-        reportFailures = true;
         return this;
     }
 
-    /**
-     * Reports cancelled messages and jobs as CANCELLED. Without this they appear as EXPIRED, which is what earlier releases know. The first call
-     * of {@link PeerLinkClient#cancel}, {@link PeerLinkClient#retract} or {@link PeerLinkClient#schedules} enables it too.
-     */
+    /** Has no effect: the client always reports CANCELLED. */
     public ClientBuilder reportCancellations() {
-        reportCancellations = true;
         return this;
     }
 
-    /**
-     * Reports every state as it is: {@link #reportFailures} and {@link #reportCancellations} together. New programs should call this.
-     * Otherwise a failed or cancelled message can appear as EXPIRED, as the first release reported it.
-     */
+    /** Has no effect: the client always reports every state as it is. */
     public ClientBuilder exactStates() {
-        return reportFailures().reportCancellations();
+        return this;
     }
 
     /** Sets the application's name and version, which the router logs. The default is {@code peerlink-java}. */
@@ -364,12 +350,7 @@ public final class ClientBuilder {
                 agent,
                 trust);
         ReceiptBook receipts = new ReceiptBook();
-        if (reportFailures) {
-            receipts.reportFailures();
-        }
-        if (reportCancellations) {
-            receipts.reportCancellations();
-        }
+
         Callbacks callbacks = new Callbacks(callbackExecutor, connectionListener, errorListener, receipts);
         Duration blockTimeout = onFull == OverflowPolicy.BLOCK ? requestTimeout : Duration.ZERO;
         Outbox outbox = new Outbox(maxInFlight, maxBufferedBytes, blockTimeout, callbacks.completions());

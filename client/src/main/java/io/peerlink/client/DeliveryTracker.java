@@ -27,8 +27,8 @@ public interface DeliveryTracker {
      *
      * <ul>
      *   <li>RECIPIENT_LEFT or MESSAGE_EXPIRED if the message will never be delivered to the peer;
-     *   <li>MESSAGE_FAILED if the peer rejected it (see {@link ClientBuilder#reportFailures});
-     *   <li>MESSAGE_CANCELLED if it was cancelled (see {@link ClientBuilder#reportCancellations});
+     *   <li>MESSAGE_FAILED if the peer rejected it;
+     *   <li>MESSAGE_CANCELLED if it was cancelled;
      *   <li>UNKNOWN_NAME if the peer is not a recipient, as for every message of a channel;
      *   <li>UNKNOWN_MESSAGE if the routers do not have the message;
      *   <li>CLIENT_CLOSED if the client is closed;

@@ -215,7 +215,7 @@ public enum ErrorCode {
     LEASE_LOST,
     /** A field of the profile is too long or has characters that are not allowed. */
     BAD_PROFILE,
-    /** The recipient rejected the message, or the job became a dead letter. See {@link ClientBuilder#reportFailures}. */
+    /** The recipient rejected the message, or the job became a dead letter. */
     MESSAGE_FAILED,
     /** A request got no reply in time. See {@link NoReplyException}. */
     REQUEST_TIMED_OUT,
@@ -231,7 +231,7 @@ public enum ErrorCode {
     ALREADY_SENT,
     /** The time to live of a scheduled message ended before the cluster could send it. */
     SCHEDULE_EXPIRED,
-    /** The message or job was cancelled. See {@link ClientBuilder#reportCancellations}. */
+    /** The message or job was cancelled. */
     MESSAGE_CANCELLED,
     /** The webhook's URL, mode or delay is invalid. */
     BAD_WEBHOOK,

@@ -73,7 +73,7 @@ public record JobStatus(
         FAILED,
         /** The job's time to live ended before a worker confirmed it. */
         EXPIRED,
-        /** Cancelled before a worker confirmed it. See {@link ClientBuilder#reportCancellations}. */
+        /** Cancelled before a worker confirmed it. */
         CANCELLED
     }
 

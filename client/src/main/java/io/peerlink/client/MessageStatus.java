@@ -73,9 +73,9 @@ public record MessageStatus(
         LEFT,
         /** The message's time to live ended before delivery. */
         EXPIRED,
-        /** The recipient rejected the message, or the job became a dead letter. See {@link ClientBuilder#reportFailures}. */
+        /** The recipient rejected the message, or the job became a dead letter. */
         FAILED,
-        /** The message was cancelled before the recipient acknowledged it. See {@link ClientBuilder#reportCancellations}. */
+        /** The message was cancelled before the recipient acknowledged it. */
         CANCELLED
     }
 

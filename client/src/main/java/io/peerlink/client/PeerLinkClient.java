@@ -97,7 +97,7 @@ public interface PeerLinkClient extends AutoCloseable {
      *
      * <p>The future fails like {@link #sendAsync}, with NO_RECIPIENTS for a channel, with WINDOW_FULL beyond 10,000 pending requests, or with a
      * {@link NoReplyException} that has the request's state. For a sealed request, it fails with UNVERIFIED_REPLY unless the
-     * recipient sealed the reply. The first call enables {@link ClientBuilder#reportFailures}.
+     * recipient sealed the reply.
      *
      * @param timeout how long to wait. If no leader responds, the wait can last a second longer.
      * @throws IllegalArgumentException if the timeout is not positive or exceeds 365 days
@@ -157,7 +157,7 @@ public interface PeerLinkClient extends AutoCloseable {
         throw new UnsupportedOperationException("this implementation cannot act as a back end");
     }
 
-    /** Returns the operations on scheduled messages. It enables {@link ClientBuilder#reportCancellations}. */
+    /** Returns the operations on scheduled messages. */
     default Schedules schedules() {
         throw new UnsupportedOperationException("this implementation has no schedules");
     }
@@ -165,7 +165,7 @@ public interface PeerLinkClient extends AutoCloseable {
     /**
      * Cancels a message, a request or a job for the recipients that have not acknowledged it, and returns every recipient's state. CANCELLED
      * means that the recipient will never acknowledge it; its handler may already have started. A running job is aborted, and ends as CANCELLED
-     * unless its worker still confirms it. The call is safe to repeat, and enables {@link ClientBuilder#reportCancellations}.
+     * unless its worker still confirms it. The call is safe to repeat.
      *
      * <p>Fails with UNKNOWN_MESSAGE, or with NOT_PERMITTED unless this peer is the sender, or an owner or admin of the group or queue.
      */
@@ -202,7 +202,7 @@ public interface PeerLinkClient extends AutoCloseable {
     }
 
     /**
-     * Returns a handle for a work queue. This call does not contact the router. It enables {@link ClientBuilder#reportFailures}.
+     * Returns a handle for a work queue. This call does not contact the router.
      */
     default WorkQueue queue(String name) {
         throw new UnsupportedOperationException("this implementation has no queues");

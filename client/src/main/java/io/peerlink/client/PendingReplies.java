@@ -17,7 +17,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
-import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -56,7 +55,6 @@ final class PendingReplies {
     }
 
     private final Session session;
-    private final BooleanSupplier reportsCancellations;
     private final Set<Pending> unidentified = new HashSet<>();
     private final Set<Pending> turns = new LinkedHashSet<>();
     private final Set<MessageId> awaited = new HashSet<>();
@@ -66,8 +64,7 @@ final class PendingReplies {
     private int calls;
     private boolean starting;
 
-    PendingReplies(Session session, BooleanSupplier reportsCancellations) {
-        this.reportsCancellations = reportsCancellations;
+    PendingReplies(Session session) {
         this.session = session;
     }
 
@@ -231,7 +228,7 @@ final class PendingReplies {
                         MessageStatus.State.LEFT,
                         null));
             case EXPIRED -> {
-                if (response.getCancelled() && reportsCancellations.getAsBoolean()) {
+                if (response.getCancelled()) {
                     pending.future.completeExceptionally(new NoReplyException(
                             ErrorCode.MESSAGE_CANCELLED,
                             "request " + id + " was cancelled",

@@ -1,7 +1,6 @@
 package io.peerlink.client;
 
 import io.peerlink.client.encryption.Opener;
-import io.peerlink.client.inbox.ReceiptBook;
 import io.peerlink.client.session.GroupMapper;
 import io.peerlink.client.session.Queries;
 import io.peerlink.client.session.Rpc;
@@ -33,10 +32,7 @@ final class Reads {
     private final Queries queries;
     private final Opener opener;
 
-    private final ReceiptBook receipts;
-
-    Reads(Queries queries, Opener opener, ReceiptBook receipts) {
-        this.receipts = receipts;
+    Reads(Queries queries, Opener opener) {
         this.queries = queries;
         this.opener = opener;
     }
@@ -79,14 +75,12 @@ final class Reads {
 
     private CompletableFuture<MessageStatus> addPage(
             MessageId id, GetStatusRequest request, GetStatusResponse page, List<MessageStatus.RecipientStatus> items) {
-        page.getRecipientsList()
-                .forEach(recipient -> items.add(
-                        ViewMapper.recipient(recipient, receipts.reportsFailures(), receipts.reportsCancellations())));
+        page.getRecipientsList().forEach(recipient -> items.add(ViewMapper.recipient(recipient)));
         if (hasNextPage(page.getMore(), page.getRecipientsCount())) {
             String last = items.get(items.size() - 1).peer();
             return status(id, request.toBuilder().setAfterPeer(last).build(), items);
         }
-        return CompletableFuture.completedFuture(ViewMapper.status(id, page, items, receipts.reportsCancellations()));
+        return CompletableFuture.completedFuture(ViewMapper.status(id, page, items));
     }
 
     static int pageSize(int limit) {

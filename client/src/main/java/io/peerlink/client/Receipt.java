@@ -44,10 +44,10 @@ public record Receipt(
         EXPIRED,
         /**
          * The recipient rejected the message, or the job became a dead letter. This state is final unless the dead letter is
-         * retried. See {@link ClientBuilder#reportFailures}.
+         * retried.
          */
         FAILED,
-        /** The message was cancelled before delivery. This state is final. See {@link ClientBuilder#reportCancellations}. */
+        /** The message was cancelled before delivery. This state is final. */
         CANCELLED
     }
 

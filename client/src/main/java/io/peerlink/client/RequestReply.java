@@ -28,7 +28,7 @@ final class RequestReply implements Replies {
         this.opener = opener;
         this.callbacks = callbacks.answers();
         this.report = callbacks::onError;
-        this.pending = new PendingReplies(session, client.receipts()::reportsCancellations);
+        this.pending = new PendingReplies(session);
     }
 
     CompletableFuture<HistoryMessage> requestAsync(OutgoingMessage message, Duration timeout) {

@@ -80,7 +80,7 @@ final class SessionClient implements PeerLinkClient {
         Session session = parts.session();
         Callbacks callbacks = parts.callbacks();
         Opener opener = parts.sealed().map(SealedSends::opener).orElseGet(Opener::none);
-        this.reads = new Reads(session.queries(), opener, parts.receipts());
+        this.reads = new Reads(session.queries(), opener);
         this.requests = new RequestReply(this, session, opener, callbacks);
         this.chat = new Chat(
                 this,
@@ -165,19 +165,16 @@ final class SessionClient implements PeerLinkClient {
 
     @Override
     public CompletableFuture<HistoryMessage> requestAsync(OutgoingMessage message, Duration timeout) {
-        parts.receipts().reportFailures();
         return requests.requestAsync(message, timeout);
     }
 
     @Override
     public HistoryMessage request(OutgoingMessage message, Duration timeout) {
-        parts.receipts().reportFailures();
         return requests.request(message, timeout);
     }
 
     @Override
     public WorkQueue queue(String name) {
-        parts.receipts().reportFailures();
         Callbacks callbacks = parts.callbacks();
         return new WorkQueue(
                 fold(name),
@@ -193,7 +190,6 @@ final class SessionClient implements PeerLinkClient {
 
     @Override
     public Schedules schedules() {
-        parts.receipts().reportCancellations();
         return new Schedules(this, parts.session().queries());
     }
 
@@ -219,13 +215,11 @@ final class SessionClient implements PeerLinkClient {
 
     @Override
     public CompletableFuture<MessageStatus> cancel(MessageId id) {
-        parts.receipts().reportCancellations();
         return reads.withdraw(Rpc.CANCEL_MESSAGE, id);
     }
 
     @Override
     public CompletableFuture<MessageStatus> retract(MessageId id) {
-        parts.receipts().reportCancellations();
         return reads.withdraw(Rpc.RETRACT_MESSAGE, id);
     }
 

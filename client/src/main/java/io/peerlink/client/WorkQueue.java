@@ -163,7 +163,7 @@ public final class WorkQueue {
                         page.getJobsList().stream()
                                 .map(job -> new QueuedJob(
                                         HistoryMessage.first(job.getMessage(), Opener.none()),
-                                        ViewMapper.job(name, job.getStatus(), true)))
+                                        ViewMapper.job(name, job.getStatus())))
                                 .toList(),
                         page.getNextAfterSequence() == 0 ? "" : Long.toString(page.getNextAfterSequence())));
     }
@@ -185,11 +185,9 @@ public final class WorkQueue {
     }
 
     /**
-     * Cancels all ready, blocked, delayed and scheduled jobs, and returns their number like {@link #retry()}. Running jobs and dead letters stay. It enables
-     * {@link ClientBuilder#reportCancellations}.
+     * Cancels all ready, blocked, delayed and scheduled jobs, and returns their number like {@link #retry()}. Running jobs and dead letters stay.
      */
     public CompletableFuture<Long> purgeWaiting() {
-        client.receipts().reportCancellations();
         return queries()
                 .call(
                         Rpc.PURGE_JOBS,

@@ -120,8 +120,6 @@ public record PeerClients(TrustPolicy routers, Duration timeout, String id) {
                 .servers(routers.servers())
                 .trust(routers.trust())
                 .connectTimeout(timeout)
-                .reportFailures()
-                .reportCancellations()
                 .agent("peerlink-cli");
     }
 

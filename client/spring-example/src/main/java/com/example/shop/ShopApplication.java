@@ -24,7 +24,7 @@ public class ShopApplication {
     // [example]
     @Bean
     PeerLinkClient peerLink(@Value("${peerlink.servers}") List<String> servers, @Value("${peerlink.token}") String token) {
-        return PeerLinkClient.builder().servers(servers).token(ApiToken.of(token)).exactStates().build().connect();
+        return PeerLinkClient.builder().servers(servers).token(ApiToken.of(token)).build().connect();
     }
 
     @Bean

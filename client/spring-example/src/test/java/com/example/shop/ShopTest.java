@@ -66,7 +66,7 @@ class ShopTest {
     /** Errors and encryption load libraries that a plain send does not. */
     @Test
     void refusalsAndSealedMessagesWork(TestRouter router, @TempDir Path keys) {
-        try (PeerLinkClient bank = router.builder("bank").exactStates().endToEnd(keys).build().connect()) {
+        try (PeerLinkClient bank = router.builder("bank").endToEnd(keys).build().connect()) {
             assertThatExceptionOfType(PeerLinkException.class)
                     .isThrownBy(() -> bank.send(OutgoingMessage.text("nobody", "hello")))
                     .extracting(PeerLinkException::code)

@@ -182,8 +182,7 @@ public final class Governance {
                         stored,
                         page,
                         page.getRecipientsList().stream()
-                                .map(each -> ViewMapper.recipient(each, true, true))
-                                .toList(),
-                        true);
+                                .map(ViewMapper::recipient)
+                                .toList());
     }
 }

@@ -101,9 +101,9 @@ public final class Inspection {
                 .setPageSize(PAGE_SIZE);
         while (true) {
             GetStatusResponse page = admin.inspect(router -> router.traceMessage(request.build()));
-            page.getRecipientsList().forEach(each -> recipients.add(ViewMapper.recipient(each, true, true)));
+            page.getRecipientsList().forEach(each -> recipients.add(ViewMapper.recipient(each)));
             if (!page.getMore() || page.getRecipientsCount() == 0) {
-                return ViewMapper.status(id, page, recipients, true);
+                return ViewMapper.status(id, page, recipients);
             }
             request.setAfterPeer(recipients.get(recipients.size() - 1).peer());
         }
@@ -181,7 +181,7 @@ public final class Inspection {
                                 Instant.ofEpochMilli(each.getMessage().getSentAtMs()),
                                 contentType(each.getMessage().getContentType()),
                                 each.getBodyBytes()),
-                        ViewMapper.job(each.getMessage().getConversation(), each.getStatus(), true)),
+                        ViewMapper.job(each.getMessage().getConversation(), each.getStatus())),
                 page.getNextAfterSequence() == 0 ? "" : Long.toString(page.getNextAfterSequence()));
     }
 

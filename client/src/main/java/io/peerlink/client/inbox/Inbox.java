@@ -467,7 +467,7 @@ public final class Inbox {
                 Thread.interrupted();
             }
         } else {
-            entry.receipt(receipts).ifPresent(receipt -> receipts.record(receipt, this::report));
+            entry.receipt().ifPresent(receipt -> receipts.record(receipt, this::report));
             entry.notice().ifPresent(notice -> receipts.announce(notice, this::report));
             entry.gap().ifPresent(gap -> notifyListener(errors -> errors.deliveryGap(gap)));
         }

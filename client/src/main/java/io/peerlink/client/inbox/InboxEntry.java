@@ -165,15 +165,14 @@ final class InboxEntry {
     }
 
     /** Converts this entry to a receipt. Returns empty for a kind that this version does not know. */
-    Optional<Receipt> receipt(ReceiptBook book) {
+    Optional<Receipt> receipt() {
         var receipt = delivery.getReceipt();
         Receipt.Kind kind = switch (receipt.getKind()) {
             case DELIVERED -> Receipt.Kind.DELIVERED;
             case READ -> Receipt.Kind.READ;
             case LEFT -> Receipt.Kind.LEFT;
-            case EXPIRED ->
-                receipt.getCancelled() && book.reportsCancellations() ? Receipt.Kind.CANCELLED : Receipt.Kind.EXPIRED;
-            case FAILED -> book.reportsFailures() ? Receipt.Kind.FAILED : Receipt.Kind.EXPIRED;
+            case EXPIRED -> receipt.getCancelled() ? Receipt.Kind.CANCELLED : Receipt.Kind.EXPIRED;
+            case FAILED -> Receipt.Kind.FAILED;
             case RECEIPT_KIND_UNSPECIFIED, UNRECOGNIZED -> null;
         };
         return Optional.ofNullable(kind)

@@ -40,18 +40,7 @@ public final class ReceiptBook {
 
     private Consumer<MessageTracker> watch = tracker -> {};
 
-    private volatile boolean reportsFailures;
-    private volatile boolean reportsCancellations;
     private final List<Consumer<Notice>> noticeListeners = new CopyOnWriteArrayList<>();
-
-    /** Reports cancellations as CANCELLED from now on, instead of as EXPIRED. */
-    public void reportCancellations() {
-        reportsCancellations = true;
-    }
-
-    public boolean reportsCancellations() {
-        return reportsCancellations;
-    }
 
     public void addNoticeListener(Consumer<Notice> listener) {
         noticeListeners.add(listener);
@@ -66,16 +55,6 @@ public final class ReceiptBook {
                 failed.accept("a notice listener threw an exception", e);
             }
         }
-    }
-
-    /** Reports failures as FAILED from now on, instead of as EXPIRED. */
-    public void reportFailures() {
-        reportsFailures = true;
-    }
-
-    /** Returns true if the application has asked for the state FAILED. */
-    public boolean reportsFailures() {
-        return reportsFailures;
     }
 
     /** Lets {@code poller} complete the futures of trackers created from now on. */

@@ -60,7 +60,7 @@ public final class ViewMapper {
                 info.getBlocked());
     }
 
-    public static JobStatus job(String queue, io.peerlink.protocol.v1.JobStatus job, boolean reportsCancellations) {
+    public static JobStatus job(String queue, io.peerlink.protocol.v1.JobStatus job) {
         JobStatus.State state = switch (job.getState()) {
             case JOB_READY, JOB_BLOCKED, JOB_STATE_UNSPECIFIED, UNRECOGNIZED -> JobStatus.State.READY;
             case JOB_DELAYED -> JobStatus.State.DELAYED;
@@ -68,8 +68,7 @@ public final class ViewMapper {
             case JOB_CONFIRMED -> JobStatus.State.CONFIRMED;
             case JOB_DEAD -> JobStatus.State.DEAD;
             case JOB_FAILED -> JobStatus.State.FAILED;
-            case JOB_EXPIRED ->
-                job.getCancelled() && reportsCancellations ? JobStatus.State.CANCELLED : JobStatus.State.EXPIRED;
+            case JOB_EXPIRED -> job.getCancelled() ? JobStatus.State.CANCELLED : JobStatus.State.EXPIRED;
         };
         return new JobStatus(
                 state,
@@ -187,10 +186,7 @@ public final class ViewMapper {
     }
 
     public static MessageStatus status(
-            MessageId id,
-            GetStatusResponse page,
-            List<MessageStatus.RecipientStatus> items,
-            boolean reportsCancellations) {
+            MessageId id, GetStatusResponse page, List<MessageStatus.RecipientStatus> items) {
         return new MessageStatus(
                 id,
                 page.getSender(),
@@ -198,24 +194,19 @@ public final class ViewMapper {
                 Instant.ofEpochMilli(page.getSentAtMs()),
                 Instant.ofEpochMilli(page.getExpiresAtMs()),
                 items,
-                page.hasJob()
-                        ? Optional.of(job(id.conversation(), page.getJob(), reportsCancellations))
-                        : Optional.empty(),
+                page.hasJob() ? Optional.of(job(id.conversation(), page.getJob())) : Optional.empty(),
                 page.getRetracted());
     }
 
-    public static MessageStatus.RecipientStatus recipient(
-            RecipientStatus recipient, boolean reportsFailures, boolean reportsCancellations) {
+    public static MessageStatus.RecipientStatus recipient(RecipientStatus recipient) {
         MessageStatus.State state = switch (recipient.getState()) {
             case STATE_SENT, RECIPIENT_STATE_UNSPECIFIED, UNRECOGNIZED -> MessageStatus.State.SENT;
             case STATE_DELIVERED -> MessageStatus.State.DELIVERED;
             case STATE_READ -> MessageStatus.State.READ;
             case STATE_LEFT -> MessageStatus.State.LEFT;
             case STATE_EXPIRED ->
-                recipient.getCancelled() && reportsCancellations
-                        ? MessageStatus.State.CANCELLED
-                        : MessageStatus.State.EXPIRED;
-            case STATE_FAILED -> reportsFailures ? MessageStatus.State.FAILED : MessageStatus.State.EXPIRED;
+                recipient.getCancelled() ? MessageStatus.State.CANCELLED : MessageStatus.State.EXPIRED;
+            case STATE_FAILED -> MessageStatus.State.FAILED;
         };
         return new MessageStatus.RecipientStatus(
                 recipient.getPeer(),

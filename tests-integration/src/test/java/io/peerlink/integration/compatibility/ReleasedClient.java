@@ -254,6 +254,7 @@ final class ReleasedClient {
 
     @Test
     void releasedSdkSeesOnlyStatesThatItSupports(TestRouter router, @TempDir Path directory) throws Exception {
+        assumeTrue(Release.given().hasHttpApi(), "0.1.0 does not know the state FAILED");
         PeerLinkClient peer = router.client("new");
         Queue<Presence.State> presence = new ConcurrentLinkedQueue<>();
         CompletableFuture<Void> turn = new CompletableFuture<>();
@@ -308,7 +309,7 @@ final class ReleasedClient {
             worker.close();
         }
 
-        // The peer does not call reportFailures, so every release reports a failed or cancelled message as EXPIRED.
+        // The peer does not call exactStates, so the SDKs up to 0.8.0 report a failed or cancelled message as EXPIRED.
         assertThat(Files.readAllLines(output))
                 .filteredOn(line -> !line.contains(" INFO "))
                 .containsExactly(

@@ -13,8 +13,13 @@ import io.peerlink.client.PeerLinkClient;
 import io.peerlink.client.Receipt;
 import io.peerlink.client.SubscribeOptions;
 import io.peerlink.client.identity.Identity;
+import io.peerlink.integration.support.Frames;
 import io.peerlink.integration.support.InProcessRouter;
+import io.peerlink.integration.support.RawSession;
 import io.peerlink.integration.support.SdkFixture;
+import io.peerlink.protocol.v1.GetStatusRequest;
+import io.peerlink.protocol.v1.ReceiptKind;
+import io.peerlink.protocol.v1.RecipientState;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -41,7 +46,7 @@ final class GivingUpIT extends SdkFixture {
 
     @Test
     void theInboxMovesOnAfterTheAttemptLimit() {
-        PeerLinkClient alice = connect(builder(Identity.generate("limit-alice")).reportFailures());
+        PeerLinkClient alice = connect("limit-alice");
         PeerLinkClient bob = connect("limit-bob");
         List<Receipt> receipts = new CopyOnWriteArrayList<>();
         alice.onReceipt(receipts::add);
@@ -64,7 +69,7 @@ final class GivingUpIT extends SdkFixture {
     }
 
     @Test
-    void aSenderThatDidNotAskSeesAManualRejectionAsExpired() {
+    void aSenderSeesAManualRejectionAsFailed() {
         PeerLinkClient alice = connect("manual-alice");
         PeerLinkClient bob = connect("manual-bob");
         List<Receipt> receipts = new CopyOnWriteArrayList<>();
@@ -81,14 +86,37 @@ final class GivingUpIT extends SdkFixture {
         held.get(0).reject("x".repeat(10_000_000));
         held.get(0).ack();
 
-        assertThat(failureOf(alice.track(first).delivered("manual-bob"))).isEqualTo(ErrorCode.MESSAGE_EXPIRED);
+        assertThat(failureOf(alice.track(first).delivered("manual-bob"))).isEqualTo(ErrorCode.MESSAGE_FAILED);
         assertThat(alice.track(second).delivered("manual-bob")).succeedsWithin(PATIENCE);
         MessageStatus.RecipientStatus status =
                 alice.status(first).join().recipients().get(0);
-        assertThat(status.state()).isEqualTo(MessageStatus.State.EXPIRED);
+        assertThat(status.state()).isEqualTo(MessageStatus.State.FAILED);
         assertThat(status.failure()).contains(new Failure("x".repeat(500), 1));
         await().until(() -> receipts.size() == 2);
-        assertThat(receipts).extracting(Receipt::kind).containsExactly(Receipt.Kind.EXPIRED, Receipt.Kind.DELIVERED);
+        assertThat(receipts).extracting(Receipt::kind).containsExactly(Receipt.Kind.FAILED, Receipt.Kind.DELIVERED);
+    }
+
+    @Test
+    void aGrpcClientGetsTheFailureWithoutAskingForIt() {
+        Identity sender = Identity.generate("raw-alice");
+        PeerLinkClient alice = connect(builder(sender));
+        PeerLinkClient bob = connect("raw-bob");
+        bob.subscribe(message -> message.reject("no"));
+        MessageId id = send(alice, bob, "1");
+
+        try (RawSession raw = RawSession.open(ROUTER.address())) {
+            String token = raw.attach(sender).getSessionToken();
+            raw.send(Frames.subscribe(1));
+
+            assertThat(raw.next().getDeliveries().getDeliveries(0).getReceipt().getKind())
+                    .isEqualTo(ReceiptKind.FAILED);
+            GetStatusRequest request = GetStatusRequest.newBuilder()
+                    .setConversation(id.conversation())
+                    .setSequence(id.sequence())
+                    .build();
+            assertThat(raw.queries(token).getStatus(request).getRecipients(0).getState())
+                    .isEqualTo(RecipientState.STATE_FAILED);
+        }
     }
 
     @Test

@@ -137,7 +137,7 @@ final class OutboxIT extends SdkFixture {
 
     @Test
     void aCancelledRequestEndsItsWait() {
-        PeerLinkClient ed = connect(builder(Identity.generate("ed")).reportCancellations());
+        PeerLinkClient ed = connect("ed");
         connect("flo");
         CompletableFuture<HistoryMessage> reply =
                 ed.requestAsync(OutgoingMessage.text("flo", "well?"), Duration.ofHours(1));

@@ -43,6 +43,23 @@ final class WebOutboxIT {
     }
 
     @Test
+    void theWaitsForADeliveryAndForAReplyReportACancellation() {
+        WebClient asker = web.register("asker");
+        web.register("absent");
+        String message = "/v1/conversations/absent/messages/1";
+        asker.send("absent", "question", "Idempotency-Key", "q").expect(201);
+        asker.post(message + "/cancel", "").expect(200);
+
+        assertThat(asker.send("absent?wait=delivered", "question", "Idempotency-Key", "q")
+                        .text("state"))
+                .isEqualTo("CANCELLED");
+        assertThat(asker.get(message + "/reply?wait=20s").text("state")).isEqualTo("CANCELLED");
+        assertThat(WebResponse.values(asker.get(message + "/reply?wait=20000ms").json(), "state", "cancelled"))
+                .as("the poll of the JavaScript client 0.8.0")
+                .isEqualTo("EXPIRED true");
+    }
+
+    @Test
     void schedulesAreListedCancelledAndReported() {
         WebClient ann = web.register("ann");
         WebClient ben = web.register("ben");
@@ -204,10 +221,10 @@ final class WebOutboxIT {
                 .containsExactly("member DELIVERED", "owner CANCELLED");
 
         assertThat(sender.get(message + "/status").column("recipients", "state", "cancelled"))
-                .containsExactly("DELIVERED", "EXPIRED true");
+                .containsExactly("DELIVERED", "CANCELLED true");
         assertThat(sender.get(message + "/status?cancellations=true").column("recipients", "state"))
                 .containsExactly("DELIVERED", "CANCELLED");
-        assertThat(sender.get("/v1/inbox").column("items", "type")).containsExactly("delivered", "expired");
+        assertThat(sender.get("/v1/inbox").column("items", "type")).containsExactly("delivered", "cancelled");
         assertThat(member.get("/v1/inbox?notices=true").column("items", "type", "id", "sender"))
                 .containsExactly("retracted room/1 sender");
         assertThat(member.get("/v1/conversations/room/messages").column("messages", "id", "retracted"))

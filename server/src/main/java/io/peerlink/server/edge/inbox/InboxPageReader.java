@@ -86,7 +86,7 @@ final class InboxPageReader {
                 }
             }
         } else if (entry instanceof InboxEntry.ReceiptEntry receipt) {
-            addReceipt(receipt.inboxSequence(), FrameMapper.receipt(receipt.receipt(), true));
+            addReceipt(receipt.inboxSequence(), FrameMapper.receipt(receipt.receipt()));
         } else if (entry instanceof InboxEntry.NoticeEntry notice) {
             cursor = cursor.at(notice.inboxSequence(), notice.atMs());
             item().setNotice(FrameMapper.notice(notice));

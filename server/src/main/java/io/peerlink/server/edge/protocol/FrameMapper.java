@@ -361,20 +361,20 @@ public final class FrameMapper {
     }
 
     /** Maps a page to a frame. For {@code clockMs}, see {@code Deliveries.clock_ms}. */
-    public RouterFrame deliveries(InboxPage page, long clockMs, boolean reportFailures) {
+    public RouterFrame deliveries(InboxPage page, long clockMs) {
         Deliveries.Builder deliveries = Deliveries.newBuilder()
                 .setUpToInboxSequence(page.upToSequence())
                 .setClockMs(clockMs);
-        page.entries().forEach(entry -> deliveries.addDeliveries(delivery(entry, reportFailures)));
+        page.entries().forEach(entry -> deliveries.addDeliveries(delivery(entry)));
         return RouterFrame.newBuilder().setDeliveries(deliveries).build();
     }
 
-    private static Delivery delivery(InboxEntry entry, boolean reportFailures) {
+    private static Delivery delivery(InboxEntry entry) {
         Delivery.Builder delivery = Delivery.newBuilder().setInboxSequence(entry.inboxSequence());
         if (entry instanceof InboxEntry.MessagesEntry messages) {
             delivery.setMessages(messages(messages.messages()));
         } else if (entry instanceof InboxEntry.ReceiptEntry receipt) {
-            delivery.setReceipt(receipt(receipt.receipt(), reportFailures));
+            delivery.setReceipt(receipt(receipt.receipt()));
         } else if (entry instanceof InboxEntry.NoticeEntry notice) {
             delivery.setNotice(notice(notice));
         } else if (entry instanceof InboxEntry.GapEntry gap) {
@@ -408,19 +408,12 @@ public final class FrameMapper {
                 .build();
     }
 
-    /** Maps a receipt. A client that did not ask for failures gets EXPIRED instead of FAILED. */
-    public static Receipt receipt(ReceiptView view, boolean reportFailures) {
+    public static Receipt receipt(ReceiptView view) {
         Receipt.Builder receipt = Receipt.newBuilder()
                 .setKind(receiptKind(view.state()))
                 .setJob(view.job())
                 .setCancelled(view.state() == RecipientState.CANCELLED);
-        view.failure().ifPresent(failure -> {
-            if (reportFailures) {
-                receipt.setFailure(FailureMapper.failure(failure));
-            } else {
-                receipt.setKind(ReceiptKind.EXPIRED);
-            }
-        });
+        view.failure().map(FailureMapper::failure).ifPresent(receipt::setFailure);
         return receipt.setPeer(view.peer())
                 .setConversation(view.conversation())
                 .setFromSequence(view.fromSequence())

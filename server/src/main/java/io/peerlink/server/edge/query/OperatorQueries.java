@@ -47,7 +47,7 @@ public final class OperatorQueries {
                         request.getLackingOnly(),
                         request.getAfterPeer(),
                         Pages.size(request.getPageSize()))
-                .map(status -> PeerQueries.response(conversation, status, true))
+                .map(status -> PeerQueries.response(conversation, status))
                 .orElseThrow(() -> new RouterException(
                         ErrorCode.UNKNOWN_MESSAGE,
                         "no stored message has this id",

@@ -81,7 +81,7 @@ public final class PeerQueries {
                         ? statusAfterErasure(view, caller, conversation, request.getSequence())
                         : Optional.empty())
                 .orElseThrow(() -> new RouterException(ErrorMapper.error(Rejection.UNKNOWN_MESSAGE)));
-        return response(conversation, status, request.getReportFailures());
+        return response(conversation, status);
     }
 
     /** An admin that joined after a message gets its first page of recipients by cancelling it, and needs the further pages too. */
@@ -116,7 +116,7 @@ public final class PeerQueries {
                         sender, LogPosition.NONE, 0, 0, List.of(recipient), false, Optional.empty(), false));
     }
 
-    public static GetStatusResponse response(String conversation, MessageStatus status, boolean reportFailures) {
+    public static GetStatusResponse response(String conversation, MessageStatus status) {
         GetStatusResponse.Builder answer = GetStatusResponse.newBuilder()
                 .setConversation(conversation)
                 .setSender(status.sender())
@@ -133,13 +133,7 @@ public final class PeerQueries {
                     .setCancelled(recipient.state() == StateView.RecipientState.CANCELLED)
                     .setAtMs(recipient.atMs())
                     .setDeliveredAtMs(recipient.deliveredAtMs());
-            recipient.failure().ifPresent(failure -> {
-                if (reportFailures) {
-                    wire.setFailure(FailureMapper.failure(failure));
-                } else {
-                    wire.setState(RecipientState.STATE_EXPIRED);
-                }
-            });
+            recipient.failure().map(FailureMapper::failure).ifPresent(wire::setFailure);
         }
         status.job().ifPresent(job -> answer.setJob(JobStatusMapper.status(job)));
         return answer.build();

@@ -69,7 +69,6 @@ final class AttachedSession implements DeliverySink {
     private volatile boolean detaching;
     private volatile boolean closed;
     private boolean receiptsOnly;
-    private volatile boolean reportFailures;
     /** Records pushed pages for metrics. It is set before the pump starts. */
     private Consumer<InboxPage> pages = page -> {};
 
@@ -117,7 +116,6 @@ final class AttachedSession implements DeliverySink {
                 return;
             }
             case SUBSCRIBE -> {
-                reportFailures = frame.getSubscribe().getReportFailures();
                 InboxPump.Subscription wanted = FrameMapper.subscription(key.peer(), frame.getSubscribe());
                 onSubscribe(wanted, frame.getSubscribe().getCredit());
                 if (wanted.lastReceived().isPresent()) {
@@ -485,7 +483,7 @@ final class AttachedSession implements DeliverySink {
         }
         pushedUpTo = page.upToSequence();
         boolean acceptsExpiry = context.format().inForce() >= Formats.SESSION_DELIVERY;
-        writer.write(mapper.deliveries(page, acceptsExpiry ? context.batcher().clockMs() : 0, reportFailures));
+        writer.write(mapper.deliveries(page, acceptsExpiry ? context.batcher().clockMs() : 0));
         pages.accept(page);
     }
 

@@ -104,7 +104,7 @@ public final class WithdrawHandler {
                         && view.groups().hidesMembers(command.getConversation(), caller)
                 ? view.status(caller, command.getConversation(), command.getSequence(), false, "", RECIPIENTS_MAX)
                 : view.trace(command.getConversation(), command.getSequence(), false, "", RECIPIENTS_MAX);
-        return visible.map(status -> PeerQueries.response(command.getConversation(), status, true))
+        return visible.map(status -> PeerQueries.response(command.getConversation(), status))
                 .orElseThrow(() -> new RouterException(writes.mapper().error(Rejection.UNKNOWN_MESSAGE)));
     }
 }

@@ -298,8 +298,7 @@ final class FrameMapperTest {
                                                 new ReceiptView(RecipientState.EXPIRED, "bob", "alice~bob", 1, 3, 9))),
                                 8,
                                 false),
-                        0,
-                        false)
+                        0)
                 .getDeliveries();
 
         assertThat(deliveries.getUpToInboxSequence()).isEqualTo(8);

@@ -46,7 +46,6 @@ final class JavaDriver implements Driver {
                 token -> new Peer(PeerLinkClient.builder()
                         .servers(servers)
                         .token(ApiToken.of(token))
-                        .exactStates()
                         .requestTimeout(time(step, "patience"))
                         .build()));
         return CompletableFuture.supplyAsync(() -> peer.run(step), threads).exceptionally(failure -> {

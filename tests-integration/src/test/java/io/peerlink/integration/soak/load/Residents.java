@@ -146,8 +146,7 @@ final class Residents implements Closeable {
         ClientBuilder builder = PeerLinkClient.builder()
                 .servers(actor.router().clientAddress())
                 .ownConnection(true)
-                .connectTimeout(Duration.ofMinutes(1))
-                .exactStates();
+                .connectTimeout(Duration.ofMinutes(1));
         boolean isJwt = actor.token().startsWith("ey");
         return (isJwt ? builder.fixedJwt(actor.name(), actor.token()) : builder.token(ApiToken.of(actor.token())))
                 .build()

@@ -42,7 +42,7 @@ public final class JobProducer implements AutoCloseable {
     public JobProducer(ClientSettings settings, HistoryWriter history) {
         this.history = history;
         pace = settings.paced(PACE);
-        client = TortureQueue.client(settings, "producer").exactStates().build();
+        client = TortureQueue.client(settings, "producer").build();
         try {
             client.onReceipt(this::record);
             client.subscribeToReceipts();

@@ -23,10 +23,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
-/**
- * Renders messages, receipts and states as JSON. A cancellation appears as EXPIRED with {@code "cancelled": true}, unless the client has asked
- * for the state CANCELLED, which earlier releases did not have.
- */
+/** Renders messages, receipts and states as JSON. The session protocol marks a cancellation with a flag, which becomes the state here. */
 public final class MessageJson {
     private static final String TEXT = "text/plain; charset=utf-8";
 
@@ -133,10 +130,10 @@ public final class MessageJson {
         return states;
     }
 
-    public static JsonObject item(InboxItem item, boolean cancellations) {
+    public static JsonObject item(InboxItem item) {
         JsonObject object = switch (item.getKindCase()) {
             case MESSAGE -> message(Optional.of("received"), item.getMessage(), 0);
-            case RECEIPT -> receipt(item.getReceipt(), cancellations);
+            case RECEIPT -> receipt(item.getReceipt());
             case NOTICE -> notice(item.getNotice());
             case GAP, KIND_NOT_SET ->
                 Json.object(
@@ -188,12 +185,12 @@ public final class MessageJson {
         return Json.object("code", error.getCode().name(), "reason", error.getMessage());
     }
 
-    private static JsonObject receipt(Receipt receipt, boolean cancellations) {
+    private static JsonObject receipt(Receipt receipt) {
         String conversation = receipt.getConversation();
         boolean range = receipt.getFromSequence() < receipt.getUpToSequence();
         JsonObject item = Json.object(
                 "type",
-                cancellations && receipt.getCancelled() ? "cancelled" : Json.lowerCase(receipt.getKind()),
+                receipt.getCancelled() ? "cancelled" : Json.lowerCase(receipt.getKind()),
                 "id",
                 id(conversation, receipt.getUpToSequence()),
                 "first_id",
@@ -209,7 +206,7 @@ public final class MessageJson {
         return receipt.getKind() == ReceiptKind.FAILED ? Json.merge(item, failure(receipt.getFailure())) : item;
     }
 
-    public static JsonObject status(GetStatusResponse status, long sequence, boolean cancellations) {
+    public static JsonObject status(GetStatusResponse status, long sequence) {
         return Json.object(
                 "id",
                 id(status.getConversation(), sequence),
@@ -224,23 +221,21 @@ public final class MessageJson {
                 "log_index",
                 status.getLogIndex(),
                 "job",
-                status.hasJob()
-                        ? Optional.of(job(status.getConversation(), status.getJob(), cancellations))
-                        : Optional.empty(),
+                status.hasJob() ? Optional.of(job(status.getConversation(), status.getJob())) : Optional.empty(),
                 "recipients",
-                Json.array(status.getRecipientsList(), recipient -> recipient(recipient, cancellations)),
+                Json.array(status.getRecipientsList(), MessageJson::recipient),
                 "retracted",
                 Json.ifTrue(status.getRetracted()),
                 "more",
                 status.getMore());
     }
 
-    private static JsonObject recipient(RecipientStatus recipient, boolean cancellations) {
+    private static JsonObject recipient(RecipientStatus recipient) {
         JsonObject status = Json.object(
                 "peer",
                 recipient.getPeer(),
                 "state",
-                cancellations && recipient.getCancelled() ? "CANCELLED" : state(recipient.getState()),
+                state(recipient),
                 "cancelled",
                 Json.ifTrue(recipient.getCancelled()),
                 "at",
@@ -252,12 +247,10 @@ public final class MessageJson {
                 : status;
     }
 
-    public static JsonObject job(String queue, JobStatus job, boolean cancellations) {
+    public static JsonObject job(String queue, JobStatus job) {
         return Json.object(
                 "state",
-                cancellations && job.getCancelled()
-                        ? "CANCELLED"
-                        : job.getState().name().replace("JOB_", ""),
+                job.getCancelled() ? "CANCELLED" : job.getState().name().replace("JOB_", ""),
                 "cancelled",
                 Json.ifTrue(job.getCancelled()),
                 "cancel_requested",
@@ -292,6 +285,10 @@ public final class MessageJson {
                 attempt.getResult().name().replace("ATTEMPT_", ""),
                 "reason",
                 Json.ifNotEmpty(attempt.getReason()));
+    }
+
+    public static String state(RecipientStatus recipient) {
+        return recipient.getCancelled() ? "CANCELLED" : state(recipient.getState());
     }
 
     public static String state(RecipientState state) {

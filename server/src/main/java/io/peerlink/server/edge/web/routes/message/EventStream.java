@@ -43,8 +43,7 @@ final class EventStream {
     private void write(ReceiveResponse page) {
         request.setAfter(page.getCursor());
         String events = page.getItemsList().stream()
-                .map(item -> "id: " + item.getCursor() + "\n"
-                        + EventWriter.event(MessageJson.item(item, request.getReportNotices())))
+                .map(item -> "id: " + item.getCursor() + "\n" + EventWriter.event(MessageJson.item(item)))
                 .collect(Collectors.joining());
         writer.write(events.isEmpty() ? EventWriter.COMMENT : events).onSuccess(written -> poll());
     }

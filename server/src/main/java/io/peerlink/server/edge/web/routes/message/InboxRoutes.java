@@ -47,10 +47,7 @@ public final class InboxRoutes {
                         Operations.RECEIVE,
                         () -> request.setWaitMs(deadline.remainingMs()).build())
                 .thenApply(page -> Reply.ok(Json.object(
-                        "items",
-                        Json.array(page.getItemsList(), item -> MessageJson.item(item, request.getReportNotices())),
-                        "cursor",
-                        page.getCursor())));
+                        "items", Json.array(page.getItemsList(), MessageJson::item), "cursor", page.getCursor())));
     }
 
     private static CompletableFuture<Reply> acknowledge(Exchange exchange) {

@@ -147,9 +147,7 @@ public final class MessageRoutes {
                 .setAfterPeer(exchange.query().text("after").orElse(""))
                 .setPageSize(exchange.query().pageSize())
                 .build();
-        boolean cancellations = exchange.query().flag("cancellations");
-        return exchange.call(operation, request)
-                .thenApply(status -> Reply.ok(MessageJson.status(status, sequence, cancellations)));
+        return exchange.call(operation, request).thenApply(status -> Reply.ok(MessageJson.status(status, sequence)));
     }
 
     private static CompletableFuture<Reply> markRead(Exchange exchange) {

@@ -128,11 +128,7 @@ final class StateWait {
         // The core names the queue itself if no worker ended the job.
         boolean named = !job || !recipient.getPeer().equals(request.getConversation());
         result.complete(Json.merge(
-                Json.object(
-                        "state",
-                        MessageJson.state(recipient.getState()),
-                        "cancelled",
-                        Json.ifTrue(recipient.getCancelled())),
+                Json.object("state", MessageJson.state(recipient), "cancelled", Json.ifTrue(recipient.getCancelled())),
                 named ? Json.object(job ? "worker" : "peer", recipient.getPeer()) : Json.object(),
                 failed ? MessageJson.failure(recipient.getFailure()) : Json.object()));
     }

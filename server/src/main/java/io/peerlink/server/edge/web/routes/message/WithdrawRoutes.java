@@ -32,6 +32,6 @@ public final class WithdrawRoutes {
                 .setSequence(MessageRoutes.sequence(exchange))
                 .build();
         return exchange.callIdempotent(operation, () -> message)
-                .thenApply(status -> Reply.ok(MessageJson.status(status, message.getSequence(), true)));
+                .thenApply(status -> Reply.ok(MessageJson.status(status, message.getSequence())));
     }
 }

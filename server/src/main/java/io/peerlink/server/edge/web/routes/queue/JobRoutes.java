@@ -91,7 +91,7 @@ public final class JobRoutes {
         return Json.merge(
                 message,
                 Json.object("bytes", job.getBodyBytes()),
-                MessageJson.job(job.getMessage().getConversation(), job.getStatus(), true));
+                MessageJson.job(job.getMessage().getConversation(), job.getStatus()));
     }
 
     private static CompletableFuture<Reply> purge(

@@ -12,7 +12,7 @@ public final class WebhookJson {
 
     /** Renders an item as {@code GET /v1/inbox?notices=true} does, with the inbox's owner as {@code to}. */
     public static String item(String peer, InboxItem item) {
-        return Json.merge(MessageJson.item(item, true), Json.object("to", peer)).toString();
+        return Json.merge(MessageJson.item(item), Json.object("to", peer)).toString();
     }
 
     public static String unconfirmed(String peer, WebhookView.Unconfirmed messages) {
