@@ -99,7 +99,7 @@ public final class SignInCheck {
                                     + ": the provider does not announce the response parameter iss, so another configured provider could obtain its users' codes",
                             "turn on RFC 9207 at the provider, or keep only the providers that you trust with each other's users"));
         }
-        return findings;
+        return List.copyOf(findings);
     }
 
     /** Keycloak, whose addresses name a realm, sends the flag without listing it. */

@@ -57,10 +57,11 @@ final class PolicyDigestTest {
 
     @Test
     void coversWhomAProviderAdmits() {
-        String issuer = "{ name = a, iss = \"https://id.invalid\", sign-in { client-id = a, admit = %s } }";
 
         assertThat(Stream.of("invited", "everyone", "[a.test]", "[b.test]")
-                        .map(admit -> issuers(issuer.formatted(admit))))
+                        .map(admit ->
+                                issuers("{ name = a, iss = \"https://id.invalid\", sign-in { client-id = a, admit = "
+                                        + admit + " } }")))
                 .doesNotHaveDuplicates();
     }
 

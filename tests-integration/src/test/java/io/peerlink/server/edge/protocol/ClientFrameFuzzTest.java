@@ -74,7 +74,8 @@ final class ClientFrameFuzzTest {
             case ATTACH -> {
                 Attach attach = frame.getAttach();
                 yield List.of(
-                        mapper.registerPeer("alice", attach, false), mapper.openSession(Principal.ofKey("alice"), attach));
+                        mapper.registerPeer("alice", attach, false),
+                        mapper.openSession(Principal.ofKey("alice"), attach));
             }
             case REQUESTS -> requests(frame.getRequests());
             case CURSOR_ACK ->
