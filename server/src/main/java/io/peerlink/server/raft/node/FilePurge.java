@@ -1,5 +1,6 @@
 package io.peerlink.server.raft.node;
 
+import io.peerlink.server.raft.storage.FinishedPurge;
 import io.peerlink.server.raft.storage.LogRetention.Segment;
 import io.peerlink.server.raft.storage.StoredData;
 import io.peerlink.server.raft.storage.StoredLog;
@@ -14,8 +15,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Removes deleted content from this router's files while a purge is pending. It rewrites the tables, replaces every older checkpoint, and
- * purges the log through the request. The progress is not stored: a restart or a received checkpoint starts it again. Checkpoint thread only,
- * except for {@link #purgedIndex}.
+ * purges the log through the request. Only the end is stored, so a restart starts an unfinished purge again, as does a received
+ * checkpoint. Checkpoint thread only, except for {@link #purgedIndex}.
  */
 final class FilePurge {
     private static final Logger LOGGER = LoggerFactory.getLogger(FilePurge.class);
@@ -26,17 +27,19 @@ final class FilePurge {
     private final StoredLog log;
     private final Path dataDirectory;
     private final LongConsumer purgeLog;
-    private volatile Progress progress = new Progress(0, 0, 0, false);
+    private final FinishedPurge finished;
+    private Progress progress = new Progress(0, 0, 0);
 
     /**
-     * @param opening identifies the database to which the progress applies
+     * @param received the number of received checkpoints, which identifies the database to which the progress applies
      * @param rewrittenAt the applied index when the tables were rewritten; 0 until then
      */
-    private record Progress(long index, long opening, long rewrittenAt, boolean finished) {}
+    private record Progress(long index, long received, long rewrittenAt) {}
 
     /** @param purgeLog purges the log up to an index, unless a follower is catching up from there */
     FilePurge(ReplicatedStateMachine stateMachine, StoredLog log, Path dataDirectory, LongConsumer purgeLog) {
         this.stateMachine = stateMachine;
+        this.finished = stateMachine.finishedPurge();
         this.log = log;
         this.dataDirectory = dataDirectory;
         this.purgeLog = purgeLog;
@@ -44,22 +47,21 @@ final class FilePurge {
 
     /** Returns the index of the newest purge that is finished here, or 0. Thread-safe. */
     long purgedIndex() {
-        Progress now = progress;
-        return now.finished() && now.opening() == stateMachine.openings() ? now.index() : 0;
+        return finished.index();
     }
 
     /** Takes one step, and returns true if it needs a new checkpoint. */
     boolean run() {
-        long opening = stateMachine.openings();
+        long received = finished.receivedCheckpoints();
         long index = stateMachine.read(view -> view.erasures().purge().pendingIndex());
         if (index == 0 || index == purgedIndex()) {
             return false;
         }
-        if (progress.index() != index || progress.opening() != opening) {
+        if (progress.index() != index || progress.received() != received) {
             LOGGER.info(
                     "purging what was deleted before log entry {}; this needs free disk space for a copy of the large message bodies",
                     index);
-            progress = new Progress(index, opening, 0, false);
+            progress = new Progress(index, received, 0);
         }
         List<Checkpoint> checkpoints =
                 Checkpoint.list(stateMachine.getStateMachineStorage().directory());
@@ -68,7 +70,7 @@ final class FilePurge {
                 return true;
             }
             if (stateMachine.purgeTables(index, dataDirectory.toFile().getUsableSpace())) {
-                progress = new Progress(index, opening, stateMachine.appliedIndex(), false);
+                progress = new Progress(index, received, stateMachine.appliedIndex());
             }
             return false;
         }
@@ -99,7 +101,7 @@ final class FilePurge {
                 && StoredData.PINNED_CHECKPOINTS.stream()
                         .map(dataDirectory::resolve)
                         .noneMatch(Files::exists)) {
-            progress = new Progress(index, progress.opening(), progress.rewrittenAt(), true);
+            finished.record(index, progress.received());
         }
         return false;
     }

@@ -336,7 +336,7 @@ public final class RaftNode implements LocalReplica, Routers, AutoCloseable {
         return diskReserve.bytes();
     }
 
-    /** Returns the log index of the newest purge that this router has finished since it started, or 0. */
+    /** Returns the log index of the newest purge that this router has finished, or 0. */
     public long purgedIndex() {
         return cleanup.purgedIndex();
     }

@@ -18,6 +18,7 @@ import io.peerlink.server.raft.snapshot.CheckpointVerifier;
 import io.peerlink.server.raft.snapshot.IncomingCheckpoint;
 import io.peerlink.server.raft.snapshot.PreparedCheckpoint;
 import io.peerlink.server.raft.snapshot.SnapshotStorage;
+import io.peerlink.server.raft.storage.FinishedPurge;
 import io.peerlink.server.raft.storage.LogEntries;
 import io.peerlink.server.raft.storage.RaftConfigBackup;
 import io.peerlink.server.raft.storage.StoredLog;
@@ -82,6 +83,7 @@ public final class ReplicatedStateMachine extends BaseStateMachine implements Ch
     private final Path liveDirectory;
     private final Path nextDirectory;
     private final RaftConfigBackup configBackup;
+    private final FinishedPurge finishedPurge;
     private final InFlightBatches inFlight;
     private final RaftObserver listener;
     private final Halt halt;
@@ -122,6 +124,7 @@ public final class ReplicatedStateMachine extends BaseStateMachine implements Ch
         this.liveDirectory = dataDirectory.resolve("live");
         this.nextDirectory = dataDirectory.resolve("next-checkpoint");
         this.configBackup = RaftConfigBackup.in(dataDirectory);
+        this.finishedPurge = new FinishedPurge(dataDirectory);
         this.inFlight = inFlight;
         this.listener = listener;
         this.halt = halt;
@@ -338,6 +341,7 @@ public final class ReplicatedStateMachine extends BaseStateMachine implements Ch
     @Override
     public void pause() {
         IncomingCheckpoint.verify(snapshots.temporary());
+        finishedPurge.forget();
         getLifeCycle().transitionIfValid(LifeCycle.State.PAUSING);
         getLifeCycle().transitionIfNotEqual(LifeCycle.State.PAUSED);
     }
@@ -348,6 +352,8 @@ public final class ReplicatedStateMachine extends BaseStateMachine implements Ch
         try {
             applyListener.onInstalling();
             getLifeCycle().startAndTransition(() -> openNewest(Checkpoint::verify));
+            // A purge that began after the pause has worked on the former database.
+            finishedPurge.forget();
             truncations.checkpointInstalled(newestIndex());
         } catch (RuntimeException e) {
             throw cannotApply("cannot use the installed snapshot", e);
@@ -416,9 +422,8 @@ public final class ReplicatedStateMachine extends BaseStateMachine implements Ch
         }
     }
 
-    /** Returns how often a database was opened, at the start or from a received checkpoint. */
-    long openings() {
-        return openings.get();
+    FinishedPurge finishedPurge() {
+        return finishedPurge;
     }
 
     /** See {@link StateMachine#adjustBlobCollection}. */
