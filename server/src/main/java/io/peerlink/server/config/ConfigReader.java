@@ -90,7 +90,7 @@ final class ConfigReader {
                 limits(),
                 connections(),
                 access(),
-                retention(),
+                retention(!entries("access.issuers").isEmpty()),
                 webhooks(),
                 backups(dataDir),
                 value("join-when-empty", key -> StrictValues.flag(config, key), false, "true or false"),
@@ -253,12 +253,15 @@ final class ConfigReader {
                         : duration("limits.edit-window", Duration.ZERO, Duration.ofDays(36500)));
     }
 
-    private Retention retention() {
-        Function<String, Duration> period = key -> duration(key, Duration.ofSeconds(1), Duration.ofDays(36500));
-        Duration history = period.apply(Retention.HISTORY);
+    private Retention retention(boolean hasIssuers) {
+        Function<String, Duration> period = key -> duration(key, Duration.ofSeconds(1), Retention.FOR_GOOD);
+        boolean byDefault = isText(Retention.HISTORY, "");
+        Duration records = byDefault ? Retention.HISTORY_DEFAULT : period.apply(Retention.HISTORY);
+        Duration history = byDefault && hasIssuers ? Retention.FOR_GOOD : records;
         return new Retention(
                 history,
-                isText(Retention.JOBS, "") ? history : period.apply(Retention.JOBS),
+                records,
+                isText(Retention.JOBS, "") ? records : period.apply(Retention.JOBS),
                 isText(Retention.MAX, "") ? history : period.apply(Retention.MAX),
                 duration(Retention.INCARNATIONS, Duration.ofMinutes(1), Duration.ofDays(36500)),
                 period.apply(Retention.RECEIPTS),

@@ -5,6 +5,7 @@ import io.peerlink.statemachine.StateView;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.ToLongFunction;
 
 /**
@@ -13,17 +14,31 @@ import java.util.function.ToLongFunction;
  * <p>The configuration holds the default for a key that is not set. That default must not delete what an earlier setting has kept, so
  * whatever deletes data uses {@link #inForce}.
  *
+ * <p>If {@code retention.history} is not set, a cluster that has had an issuer keeps its conversations for good, because people write
+ * them. What programs leave behind keeps the default.
+ *
+ * @param history for conversations
+ * @param records for ended schedules, the index of replies, and replies to jobs between programs; at most {@code history}
  * @param setKeys the keys of {@link #byKey} that the configuration sets
  */
 public record Retention(
         Duration history,
+        Duration records,
         Duration jobs,
         Duration max,
         Duration incarnations,
         Duration receipts,
         Duration purgeDelay,
         Set<String> setKeys) {
-    static final String HISTORY = "retention.history";
+    /** The longest retention. */
+    public static final Duration FOR_GOOD = Duration.ofDays(36_500);
+
+    /** The key under which the cluster records {@link #FOR_GOOD} as its default, so that a router without the issuers deletes nothing. */
+    public static final String ISSUERS = "access.issuers";
+
+    static final Duration HISTORY_DEFAULT = Duration.ofDays(7);
+
+    public static final String HISTORY = "retention.history";
     static final String JOBS = "retention.jobs";
     static final String MAX = "retention.max";
     static final String INCARNATIONS = "retention.incarnations";
@@ -34,6 +49,18 @@ public record Retention(
         return Map.of(HISTORY, history, JOBS, jobs, MAX, max, INCARNATIONS, incarnations, RECEIPTS, receipts);
     }
 
+    /** Returns the values that this configuration asks the cluster to record. Zero withdraws a record. */
+    public Map<String, Duration> toRecord() {
+        Map<String, Duration> values = new TreeMap<>(byKey());
+        values.keySet().retainAll(setKeys);
+        if (setKeys.contains(HISTORY)) {
+            values.put(ISSUERS, Duration.ZERO);
+        } else if (history.equals(FOR_GOOD)) {
+            values.put(ISSUERS, FOR_GOOD);
+        }
+        return values;
+    }
+
     /** Replaces each default by the cluster's recorded value, if that is longer. */
     public Retention inForce(StateView view) {
         return inForce(view::recordedRetentionMs);
@@ -41,10 +68,13 @@ public record Retention(
 
     /** @param recordedMs returns 0 for a key without a record */
     public Retention inForce(ToLongFunction<String> recordedMs) {
-        Duration kept = choose(HISTORY, history, history, recordedMs);
+        Duration forPrograms = choose(HISTORY, records, records, recordedMs);
+        Duration forPeople = Duration.ofMillis(Math.max(history.toMillis(), recordedMs.applyAsLong(ISSUERS)));
+        Duration kept = choose(HISTORY, history, forPeople, recordedMs);
         return new Retention(
                 kept,
-                choose(JOBS, jobs, kept, recordedMs),
+                forPrograms,
+                choose(JOBS, jobs, forPrograms, recordedMs),
                 choose(MAX, max, kept, recordedMs),
                 choose(INCARNATIONS, incarnations, incarnations, recordedMs),
                 choose(RECEIPTS, receipts, receipts, recordedMs),
@@ -59,6 +89,6 @@ public record Retention(
     }
 
     public MessageRetention ofMessages() {
-        return new MessageRetention(history.toMillis(), jobs.toMillis(), max.toMillis());
+        return new MessageRetention(history.toMillis(), jobs.toMillis(), max.toMillis(), records.toMillis());
     }
 }

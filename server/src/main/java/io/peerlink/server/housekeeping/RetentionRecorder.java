@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -67,9 +68,7 @@ public final class RetentionRecorder {
                 return;
             }
             SortedMap<String, Long> recorded = new TreeMap<>();
-            configured
-                    .byKey()
-                    .keySet()
+            Stream.concat(configured.byKey().keySet().stream(), Stream.of(Retention.ISSUERS))
                     .forEach(key -> recorded.put(key, reads.read(view -> view.recordedRetentionMs(key))));
             if (!recorded.equals(known)) {
                 adopt(recorded);
@@ -86,12 +85,12 @@ public final class RetentionRecorder {
         Retention now = configured.inForce(key -> recorded.getOrDefault(key, 0L));
         inForce = now;
         now.byKey().forEach((key, value) -> {
-            long recordedMs = recorded.getOrDefault(key, 0L);
+            long recordedMs = recordedMs(recorded, key);
             Retention withoutRecord =
-                    configured.inForce(other -> other.equals(key) ? 0 : recorded.getOrDefault(other, 0L));
+                    configured.inForce(other -> isRecordOf(key, other) ? 0 : recorded.getOrDefault(other, 0L));
             boolean isKept = !value.equals(withoutRecord.byKey().get(key));
             unset.report(key, isKept ? Optional.of(Durations.format(value)) : Optional.empty());
-            if (value.toMillis() < recordedMs && recordedMs != known.getOrDefault(key, 0L)) {
+            if (value.toMillis() < recordedMs && recordedMs != recordedMs(known, key)) {
                 LOGGER.warn(
                         "{} is {}, which is shorter than its recorded value of {}; while this router leads, the cluster deletes what is older",
                         key,
@@ -102,12 +101,23 @@ public final class RetentionRecorder {
         known = recorded;
     }
 
+    private static boolean isRecordOf(String key, String record) {
+        return record.equals(key) || (record.equals(Retention.ISSUERS) && key.equals(Retention.HISTORY));
+    }
+
+    private static long recordedMs(Map<String, Long> recorded, String key) {
+        return recorded.entrySet().stream()
+                .filter(record -> isRecordOf(key, record.getKey()))
+                .mapToLong(Map.Entry::getValue)
+                .max()
+                .orElse(0);
+    }
+
     private void propose(SortedMap<String, Long> recorded) {
         RecordRetentions.Builder command = RecordRetentions.newBuilder().setMayShorten(leading);
-        new TreeMap<>(configured.byKey()).forEach((key, value) -> {
+        configured.toRecord().forEach((key, value) -> {
             long recordedMs = recorded.getOrDefault(key, 0L);
-            if (configured.setKeys().contains(key)
-                    && (leading ? value.toMillis() != recordedMs : value.toMillis() > recordedMs)) {
+            if (leading ? value.toMillis() != recordedMs : value.toMillis() > recordedMs) {
                 command.addRetentionsBuilder().setKey(key).setMs(value.toMillis());
             }
         });

@@ -91,7 +91,7 @@ public final class Ticker implements AutoCloseable {
 
     private static Tick tickWith(Retention retention) {
         return Tick.newBuilder()
-                .setHistoryRetentionMs(retention.history().toMillis())
+                .setHistoryRetentionMs(retention.records().toMillis())
                 .setIncarnationRetentionMs(retention.incarnations().toMillis())
                 .setReceiptRetentionMs(retention.receipts().toMillis())
                 .setPurgeDelayMs(retention.purgeDelay().toMillis())

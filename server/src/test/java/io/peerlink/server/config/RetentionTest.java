@@ -37,6 +37,11 @@ final class RetentionTest {
         Map<String, String> variables = new HashMap<>();
         pairs(set).forEach((key, value) -> variables.put("PEERLINK_RETENTION_" + key.toUpperCase(Locale.ROOT), value));
 
+        assertInForce(variables, recorded, history, jobs, max);
+    }
+
+    private static void assertInForce(
+            Map<String, String> variables, String recorded, String history, String jobs, String max) {
         Retention inForce = ConfigLoader.load(Optional.empty(), variables)
                 .retention()
                 .inForce(key -> Optional.ofNullable(pairs(recorded).get(key.replace("retention.", "")))
@@ -48,6 +53,23 @@ final class RetentionTest {
                 .extracting(Retention::history, Retention::jobs, Retention::max)
                 .map(time -> Durations.format((Duration) time))
                 .containsExactly(history, jobs, max);
+    }
+
+    @ParameterizedTest(name = "issuer: {0}; set: {1}; recorded: {2}")
+    @CsvSource(delimiter = '|', textBlock = """
+            true  | ''          | ''                    | 36500d | 7d  | 36500d
+            true  | history=    | history=30d           | 36500d | 30d | 36500d
+            true  | jobs=1d     | ''                    | 36500d | 1d  | 36500d
+            true  | history=30d | access.issuers=36500d | 30d    | 30d | 30d
+            false | ''          | access.issuers=36500d | 36500d | 7d  | 36500d
+            """)
+    void anIssuerKeepsConversationsForGoodByDefault(
+            boolean issuer, String set, String recorded, String history, String jobs, String max) {
+        Map<String, String> variables = new HashMap<>();
+        pairs(set).forEach((key, value) -> variables.put("PEERLINK_RETENTION_" + key.toUpperCase(Locale.ROOT), value));
+        variables.put("PEERLINK_ACCESS_ISSUERS", issuer ? "[{ name = club, sign-in {} }]" : "[]");
+
+        assertInForce(variables, recorded, history, jobs, max);
     }
 
     @Test

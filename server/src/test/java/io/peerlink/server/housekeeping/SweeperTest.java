@@ -128,7 +128,7 @@ final class SweeperTest {
     }
 
     private static Retention uniform(Duration time) {
-        return new Retention(time, time, time, time, time, time, Set.of());
+        return new Retention(time, time, time, time, time, time, time, Set.of());
     }
 
     private int storedMessages() {

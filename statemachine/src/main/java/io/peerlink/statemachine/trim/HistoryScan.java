@@ -8,6 +8,7 @@ import io.peerlink.state.v1.GroupRecord;
 import io.peerlink.statemachine.Conversations;
 import io.peerlink.statemachine.MessageRetention;
 import io.peerlink.statemachine.state.Floors;
+import io.peerlink.statemachine.state.StoredRun;
 import io.peerlink.statemachine.state.Tables;
 import io.peerlink.statemachine.store.KeyCodec;
 import io.peerlink.statemachine.store.Rows;
@@ -15,6 +16,7 @@ import io.peerlink.statemachine.store.Table;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Visits the conversations in key order, and adds their due rows to one plan. */
@@ -96,9 +98,16 @@ final class HistoryScan {
         FloorRecord.Builder floor = before.toBuilder();
         ConversationTrim.Builder changes = ConversationTrim.newBuilder();
         long last = record.getLastSequence();
-        RunSelection.Times times = new RunSelection.Times(nowMs - retentionOf(conversation), clockMs);
+        long cutoffMs = nowMs - retentionOf(conversation);
+        RunSelection.Times times = new RunSelection.Times(cutoffMs, clockMs);
+        Predicate<StoredRun> mayGo = run -> true;
+        if (retention.repliesMs() < retention.historyMs() && Conversations.isDirect(conversation)) {
+            JobReplies replies = new JobReplies(rows, conversation, budget);
+            times = new RunSelection.Times(nowMs - retention.repliesMs(), clockMs);
+            mayGo = run -> run.sentAtMs() <= cutoffMs || replies.fill(run);
+        }
         boolean finished = new StatePruning(rows, conversation, floor, budget).select(last, changes)
-                && new RunSelection(rows, conversation, floor, times, budget).select(last, changes);
+                && new RunSelection(rows, conversation, floor, times, mayGo, budget).select(last, changes);
         budget.chargeReads(1);
 
         // A conversation gets no row until it has an old message, so a young cluster logs no Trim.

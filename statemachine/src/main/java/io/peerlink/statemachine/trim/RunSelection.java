@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /**
  * Selects the next runs to delete in one conversation, and advances its {@link FloorRecord}. An instance checks one window of runs.
@@ -42,6 +43,7 @@ final class RunSelection {
     private final String conversation;
     private final FloorRecord.Builder floor;
     private final Times times;
+    private final Predicate<StoredRun> mayGo;
     private final PlanBudget budget;
     private final List<CheckedRun> window = new ArrayList<>();
 
@@ -54,11 +56,19 @@ final class RunSelection {
     /** No run from {@code next} on became final before this time. It is 0 if the window ended before the last old run. */
     private long laterSinceMs;
 
-    RunSelection(Rows rows, String conversation, FloorRecord.Builder floor, Times times, PlanBudget budget) {
+    /** @param mayGo a run that fails this test counts as young, so it also keeps all later runs */
+    RunSelection(
+            Rows rows,
+            String conversation,
+            FloorRecord.Builder floor,
+            Times times,
+            Predicate<StoredRun> mayGo,
+            PlanBudget budget) {
         this.rows = rows;
         this.conversation = conversation;
         this.floor = floor;
         this.times = times;
+        this.mayGo = mayGo;
         this.budget = budget;
     }
 
@@ -109,7 +119,8 @@ final class RunSelection {
 
     private boolean add(Row<MessageRun> row, int runsMax) {
         long first = row.lastNumber();
-        boolean young = row.value().getSentAtMs() > times.cutoffMs();
+        StoredRun run = new StoredRun(row.value());
+        boolean young = run.sentAtMs() > times.cutoffMs() || !mayGo.test(run);
         boolean full = !window.isEmpty()
                 && (window.size() == runsMax
                         || keyedMessages >= runsMax
@@ -122,7 +133,7 @@ final class RunSelection {
             laterSinceMs = young ? row.value().getSentAtMs() : 0;
             return false;
         }
-        window.add(new CheckedRun(first, new StoredRun(row.value()), times.clockMs()));
+        window.add(new CheckedRun(first, run, times.clockMs()));
         keyedMessages += lastOfWindow().keyed().size();
         labels += lastOfWindow().labels().size();
         return true;

@@ -205,7 +205,7 @@ final class ImportExportIT {
             assertThat(site.run(valid + "{", "import", "-").assertStatus(2).errors())
                     .contains("line 2");
             assertThat(site.run(valid, "import", "--check", "-").assertStatus(0).errors())
-                    .contains("7d after its import");
+                    .contains("keep a message for good");
             site.api.get("/v1/issuers/shop/users/ann").expect(404);
 
             site.run(valid, "import", "-").assertStatus(0);

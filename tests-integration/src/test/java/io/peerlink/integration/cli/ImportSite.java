@@ -94,10 +94,10 @@ final class ImportSite implements AutoCloseable {
     /** Exports what has changed since the last export with this store. */
     List<JsonObject> export(FollowStore store) {
         List<JsonObject> lines = new ArrayList<>();
+        Duration byDefault = backEnd.retention().join().byDefault();
         backEnd.catchUp(
                         store,
-                        new IssuerExport(
-                                backEnd, exportClock, "api", Duration.ofDays(7), false, lines::add, notes::add))
+                        new IssuerExport(backEnd, exportClock, "api", byDefault, false, lines::add, notes::add))
                 .ended()
                 .join();
         return lines;

@@ -104,6 +104,7 @@ final class Cluster {
                             Duration.ofDays(7),
                             Duration.ofDays(7),
                             Duration.ofDays(7),
+                            Duration.ofDays(7),
                             plan.sessionsKept(),
                             Duration.ofDays(30),
                             Duration.ofMinutes(30),

@@ -83,6 +83,29 @@ final class ForgottenRetentionIT {
     }
 
     @Test
+    void conversationsStayForGoodWhenTheIssuersAreMissingLater() throws IOException {
+        String issuers = "access.issuers = [{ name = club, sign-in {} }]";
+        String forGood = Long.toString(Duration.ofDays(36_500).toMillis());
+        try (LocalCluster cluster = cluster(1, issuers)) {
+            LocalRouter router = Clusters.start(cluster);
+            WebClient ann = WebClient.of(router).register("ann");
+            ann.post("/v1/groups", "{'name':'team'}").expect(201);
+            // A new leader records its values at once if the log format permits it, so before the next write.
+            restart(cluster, router, issuers, issuers);
+            ann.post("/v1/queues", "{'name':'jobs'}").expect(201);
+            assertThat(ann.get("/v1/groups/team").text("retention_ms")).isEqualTo(forGood);
+
+            restart(cluster, router, issuers, "access.issuers = []");
+
+            await().untilAsserted(() ->
+                    assertThat(ann.get("/v1/groups/team").text("retention_ms")).isEqualTo(forGood));
+            assertThat(ann.get("/v1/queues/jobs").text("retention_ms"))
+                    .isEqualTo(Long.toString(Duration.ofDays(7).toMillis()));
+            assertThat(router.log()).content().containsPattern("WARN.*retention.history is not set.*36500d");
+        }
+    }
+
+    @Test
     void aValueThatOnlyAFollowerSetsAlsoHoldsOnTheLeader() throws IOException {
         try (LocalCluster cluster = cluster(3, "retention.receipts = 30d")) {
             LocalRouter leader = Clusters.start(cluster);
