@@ -63,6 +63,12 @@ test("the later links admit a new member, a returning one and the operator", asy
   await operator.getByText("community-import").first().waitFor();
 });
 
+test("the host opens the chat, and tells browsers to insist on TLS", async () => {
+  const page = await open(`${SITE}/`);
+  assert.equal(page.url(), `${SITE}/chat/`);
+  assert.match((await page.reload()).headers()["strict-transport-security"], /^max-age=\d+/);
+});
+
 test("an unauthenticated client can neither register nor administer", async () => {
   const page = await open(`${SITE}/chat/`);
   const codes = await page.evaluate(() =>

@@ -10,6 +10,7 @@ import com.typesafe.config.ConfigValue;
 import com.typesafe.config.ConfigValueFactory;
 import com.typesafe.config.ConfigValueType;
 import io.peerlink.statemachine.MemoryBudget;
+import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.Reader;
 import java.io.UncheckedIOException;
@@ -38,6 +39,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class ConfigLoader {
     private static final String ROOT = "peerlink";
+    private static final String CONFIG_DIR = "config-dir";
     private static final String DEFAULTS = "peerlink.conf";
     private static final String BUILT_IN = "built-in defaults";
     private static final String PREFIX = "PEERLINK_";
@@ -140,18 +142,34 @@ public final class ConfigLoader {
         Optional<Container> container = Container.of(environment);
         Config completed = container.isPresent() ? container.get().complete(given, environment) : given;
         Config merged = variables(defaults, environment).withFallback(completed).withFallback(defaults);
-        Config resolved = resolve(merged, defaults, source);
+        rejectUnknownKeys(merged, defaults);
+        Config resolved = resolve(merged.withFallback(substitutions(file)), defaults, source);
         if (container.isPresent() && problems.isEmpty()) {
             container.get().warnIfOverridden(given, resolved);
         }
         return resolved;
     }
 
+    /** Returns the values that a file can refer to. They are outside {@link #ROOT}, so they are not settings. */
+    private static Config substitutions(Optional<Path> file) {
+        try {
+            return file.isEmpty()
+                    ? ConfigFactory.empty()
+                    : ConfigFactory.parseMap(
+                            Map.of(
+                                    CONFIG_DIR,
+                                    String.valueOf(file.get().toRealPath().getParent())),
+                            file.get().toString());
+        } catch (IOException e) {
+            // The attempt to parse the file has reported this.
+            return ConfigFactory.empty();
+        }
+    }
+
     /** Resolves substitutions. If one fails, resolves each key separately, so that the remaining keys are still validated. */
     private Config resolve(Config merged, Config defaults, String source) {
         Optional<Config> whole =
                 attempt(source, () -> merged.resolve().getConfig(ROOT).atPath(ROOT));
-        rejectUnknownKeys(merged, defaults);
         // A substitution can introduce more unknown keys.
         whole.ifPresent(resolved -> rejectUnknownKeys(resolved, defaults));
         if (whole.isPresent()) {
@@ -215,7 +233,7 @@ public final class ConfigLoader {
                     key,
                     ConfigValueFactory.fromAnyRef(MemoryBudget.scale(documented.getLong(key)))
                             .withOrigin(documented.getValue(key).origin()));
-        } catch (java.io.IOException e) {
+        } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }

@@ -108,6 +108,11 @@ public record ServerConfig(
                 || !web.urls().stream().map(Web::hostOf).allMatch(Web::isLoopbackName);
     }
 
+    /** Returns true if the routers sign the users of an issuer in. */
+    public boolean hasCommunity() {
+        return access.issuers().stream().anyMatch(issuer -> issuer.signIn().isPresent());
+    }
+
     /** Returns true if the configuration lists an operator or an operators file. */
     public boolean listsOperators() {
         return !access.operators().isEmpty() || access.operatorsFile().isPresent();

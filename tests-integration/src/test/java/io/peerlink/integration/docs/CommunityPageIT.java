@@ -6,10 +6,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.peerlink.integration.docs.GuidePage.Command;
 import io.peerlink.integration.docs.GuidePage.Server;
 import io.peerlink.integration.docs.GuidePage.Step;
+import io.peerlink.integration.support.CommandResult;
 import io.peerlink.integration.support.Distribution;
 import io.peerlink.integration.support.NodeTests;
 import io.peerlink.integration.support.ProxyProcess;
 import io.peerlink.integration.support.RouterProcesses;
+import io.peerlink.integration.support.ShellProcess;
 import io.peerlink.integration.support.Tools;
 import io.peerlink.net.LocalPorts;
 import java.io.IOException;
@@ -99,13 +101,32 @@ final class CommunityPageIT {
         }
     }
 
+    @Test
+    void theServiceIsConfined() throws Exception {
+        Tools.require("systemd-analyze");
+        Path chat = directory.resolve("chat");
+        run(ShellProcess.prepare(
+                List.of("127.0.0.1:1"), directory, "community", "init", chat.toString(), "--url", site));
+
+        // systemd-analyze rates from 0 to 100. An unconfined service gets over 90.
+        run(new ProcessBuilder(
+                "systemd-analyze", "security", "--offline=true", "--threshold=30", chat + "/peerlink.service"));
+    }
+
+    private void run(ProcessBuilder command) throws IOException, InterruptedException {
+        CommandResult.run(command, directory, new byte[0]).assertStatus(0);
+    }
+
     /** Returns what the commands have printed. */
     private String follow(String text, Path home, Terminal first, Terminal second) throws IOException {
         StringBuilder printed = new StringBuilder();
         for (Step step : GuidePage.steps(text)) {
             if (step instanceof Command command) {
                 String output = second.run(command.script() + "echo \"status $?\"");
-                assertThat(output).as(command.script()).endsWith("status 0\n").doesNotContain("warning:");
+                assertThat(output.replace("warning: the service will run as root", ""))
+                        .as(command.script())
+                        .endsWith("status 0\n")
+                        .doesNotContain("warning:");
                 printed.append(output);
             } else if (step instanceof Server server) {
                 Path config = home.resolve("chat/router.conf");

@@ -222,7 +222,7 @@ final class OperatorTokenIT {
                 .output()
                 .strip();
 
-        assertThat(link).startsWith(base + "/#operator=plo_");
+        assertThat(link).startsWith(base + "/console#operator=plo_");
         OperatorToken token = OperatorToken.of(link.substring(link.indexOf('=') + 1));
         assertThat(token.expiresAt()).isBetween(Instant.now(), Instant.now().plus(Duration.ofMinutes(10)));
         try (ClusterClient cluster = new ClusterClient(PATIENCE, RouterTrust.plainText(), token)) {

@@ -52,7 +52,7 @@ public final class InProcessRouter implements Routers, BeforeAllCallback {
         ExtensionContext owner = shared ? context.getRoot() : context;
         router = owner.getStore(Namespace.create(InProcessRouter.class))
                 .getOrComputeIfAbsent(
-                        owner.getUniqueId(),
+                        shared ? owner.getUniqueId() : this,
                         key -> new Running(EmbeddedRouter.start(settings.toArray(String[]::new))),
                         Running.class)
                 .router();

@@ -176,6 +176,6 @@ final class ConsoleServingIT {
     void theCommandPrintsThePlainAddressWhereNoTokenIsNeeded(@TempDir Path home) throws Exception {
         ProcessBuilder command = ShellProcess.prepare(CLUSTER.servers(), home, "console");
         assertThat(CommandResult.run(command, home, new byte[0]).assertStatus(0).output())
-                .isEqualTo(urls.get(0) + "/\n");
+                .isEqualTo(urls.get(0) + "/console\n");
     }
 }

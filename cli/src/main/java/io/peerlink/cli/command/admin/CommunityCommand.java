@@ -28,7 +28,8 @@ public final class CommunityCommand implements Runnable {
 
     @Override
     public void run() {
-        throw new ParameterException(Objects.requireNonNull(spec).commandLine(), "community needs a command: init");
+        throw new ParameterException(
+                Objects.requireNonNull(spec).commandLine(), "community needs a command: init or renew");
     }
 
     @Command(
@@ -47,7 +48,7 @@ public final class CommunityCommand implements Runnable {
                             description = "the address that members open, such as https://chat.example.com")
                     String url)
             throws IOException {
-        CommunityFiles files = new CommunityFiles(directory, site(url), LocalCluster.home());
+        CommunityFiles files = files(directory, url);
         files.requireNew();
         String named =
                 CommonOptions.of(Objects.requireNonNull(spec)).operators().operator();
@@ -55,7 +56,40 @@ public final class CommunityCommand implements Runnable {
                 Identity.loadOrCreate(OperatorClients.keyDirectory(), named.isEmpty() ? DEFAULT_OPERATOR : named);
         files.write(operator);
         System.out.println("Created the community. Its operator is " + operator.name() + ".");
+        warnIfRoot();
         return ExitCode.OK.number();
+    }
+
+    @Command(
+            header = "Write a community's Caddyfile and peerlink.service again.",
+            description = {
+                "Run it as the router's user, after an upgrade or a move of DIR or of the distribution, and install both",
+                "files again. It changes no other file."
+            })
+    int renew(
+            @Parameters(paramLabel = "DIR", description = "the directory with router.conf") Path directory,
+            @Option(
+                            names = "--url",
+                            required = true,
+                            paramLabel = "URL",
+                            description = "the address that members open, such as https://chat.example.com")
+                    String url)
+            throws IOException {
+        files(directory, url).renew();
+        System.out.println("Wrote Caddyfile and peerlink.service.");
+        warnIfRoot();
+        return ExitCode.OK.number();
+    }
+
+    private static CommunityFiles files(Path directory, String url) {
+        return new CommunityFiles(directory, site(url), LocalCluster.home(), OperatorClients.keyDirectory());
+    }
+
+    private static void warnIfRoot() {
+        if ("root".equals(System.getProperty("user.name"))) {
+            System.err.println(
+                    "warning: the service will run as root; set up the community as an ordinary user instead");
+        }
     }
 
     /** Returns the URL of the chat app. */

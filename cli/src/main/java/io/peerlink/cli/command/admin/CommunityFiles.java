@@ -16,6 +16,7 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -26,8 +27,11 @@ import java.util.stream.Stream;
 
 /** Writes a community's directory from the templates in this package's resources. */
 final class CommunityFiles {
-    private static final List<String> TEMPLATES =
-            List.of("operators.conf", "Caddyfile", "peerlink.service", "router.conf");
+    private static final String CONFIG = "router.conf";
+    private static final List<String> TEMPLATES = List.of("operators.conf", "Caddyfile", "peerlink.service", CONFIG);
+    /** These hold none of the community's settings. */
+    private static final List<String> RENEWABLE = List.of("Caddyfile", "peerlink.service");
+
     private static final String DATA = "data";
     private static final String BACKUPS = "backups";
     private static final Pattern PLACEHOLDER = Pattern.compile("@([A-Z_]+)@");
@@ -35,14 +39,17 @@ final class CommunityFiles {
     private final Path directory;
     private final URI site;
     private final Path distribution;
+    private final Path keys;
 
-    CommunityFiles(Path directory, URI site, Path distribution) {
+    /** @param keys the directory of the operator's key, which the service must not read */
+    CommunityFiles(Path directory, URI site, Path distribution, Path keys) {
         if (directory.toString().isEmpty() || directory.toString().chars().anyMatch(Character::isISOControl)) {
             throw new CliException(
                     ExitCode.USAGE, "USAGE", "DIR is empty or has a control character", "use a name such as community");
         }
         this.directory = directory.toAbsolutePath().normalize();
         this.site = site;
+        this.keys = keys.toAbsolutePath().normalize();
         this.distribution = distribution.toAbsolutePath().normalize();
     }
 
@@ -63,11 +70,27 @@ final class CommunityFiles {
     }
 
     void write(Identity operator) throws IOException {
-        Map<String, String> values = values(operator);
+        Map<String, String> values = new HashMap<>(values());
+        values.put("OPERATOR", OperatorEntry.of(operator));
+        write(TEMPLATES, values);
+    }
+
+    /** Replaces the files for the proxy and the service. */
+    void renew() throws IOException {
+        if (!Files.isRegularFile(directory.resolve(CONFIG))) {
+            throw new CliException(
+                    ExitCode.USAGE, "USAGE", directory + " has no " + CONFIG, "name the directory of a community");
+        }
+        write(RENEWABLE, values());
+    }
+
+    private void write(List<String> templates, Map<String, String> values) throws IOException {
         try (FileReplacement files = new FileReplacement()) {
-            Files.createDirectories(directory);
-            OwnerOnly.directory(directory.resolve(BACKUPS));
-            for (String name : TEMPLATES) {
+            if (templates.contains(CONFIG)) {
+                Files.createDirectories(directory);
+                OwnerOnly.directory(directory.resolve(BACKUPS));
+            }
+            for (String name : templates) {
                 Path file = directory.resolve(name);
                 byte[] content = fill(name, values).getBytes(UTF_8);
                 files.stage(file, out -> out.write(content), OwnerOnly.fileAttributes(file));
@@ -82,18 +105,19 @@ final class CommunityFiles {
         }
     }
 
-    private Map<String, String> values(Identity operator) {
+    private Map<String, String> values() {
+        String origin = site.getScheme() + "://" + site.getAuthority();
         return Map.of(
-                "SITE", site.getScheme() + "://" + site.getAuthority(),
+                "SITE", origin,
+                "URL", hocon(origin.toLowerCase(Locale.ROOT)),
                 "HOST", hocon(site.getHost().toLowerCase(Locale.ROOT)),
-                "DATA", hocon(directory.resolve(DATA)),
-                "BACKUPS", hocon(directory.resolve(BACKUPS)),
-                "OPERATORS", hocon(directory.resolve("operators.conf")),
-                "OPERATOR", OperatorEntry.of(operator),
+                "DIRECTORY", systemd(directory.toString()),
+                "DISTRIBUTION", systemd(distribution.toString()),
+                "KEYS", systemd("-" + keys),
                 "USER", System.getProperty("user.name"),
                 "SERVER", systemd(distribution.resolve("bin/peerlink-server").toString()),
                 // systemd expands variables in a command's arguments, but not in its program.
-                "CONFIG", systemd(directory.resolve("router.conf").toString().replace("$", "$$")));
+                "CONFIG", systemd(directory.resolve(CONFIG).toString().replace("$", "$$")));
     }
 
     private static String fill(String name, Map<String, String> values) throws IOException {
@@ -104,8 +128,8 @@ final class CommunityFiles {
         }
     }
 
-    private static String hocon(Object value) {
-        return new JsonPrimitive(value.toString()).toString();
+    private static String hocon(String value) {
+        return new JsonPrimitive(value).toString();
     }
 
     private static String systemd(String word) {

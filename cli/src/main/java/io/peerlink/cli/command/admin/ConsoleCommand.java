@@ -65,7 +65,7 @@ public final class ConsoleCommand implements Runnable {
         ClusterAdmin admin = new ClusterAdmin(options.servers(), options.timeout(), options.trust(), key);
         WebEndpoint endpoint = admin.webEndpoint();
         String base = Optional.ofNullable(url).or(endpoint::url).orElseThrow(ConsoleCommand::webPortDisabled);
-        String page = base.endsWith("/") ? base : base + "/";
+        String page = base.replaceFirst("/?$", "/console");
         if (!endpoint.operatorTokenNeeded()) {
             print(options, List.of("url"), List.of(page));
             return;

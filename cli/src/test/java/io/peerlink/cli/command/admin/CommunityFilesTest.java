@@ -7,6 +7,7 @@ import io.peerlink.client.identity.Identity;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -18,7 +19,11 @@ final class CommunityFilesTest {
     private Path scratch;
 
     private static CommunityFiles files(Path directory) {
-        return new CommunityFiles(directory, CommunityCommand.site("https://Chat.example.com:8443/"), Path.of("/a$b"));
+        return new CommunityFiles(
+                directory,
+                CommunityCommand.site("https://Chat.example.com:8443/"),
+                Path.of("/a$b"),
+                Path.of("/my keys"));
     }
 
     @Test
@@ -29,12 +34,30 @@ final class CommunityFilesTest {
 
         assertThat(directory.resolve("router.conf"))
                 .content()
-                .contains("data-dir = \"" + scratch + "/\\\"50%\\\" $x @HOST@/data\"", "[\"chat.example.com\"]");
+                .contains("[\"chat.example.com\"]", "urls = [\"https://chat.example.com:8443\"]")
+                .doesNotContain(scratch.toString());
         assertThat(directory.resolve("peerlink.service"))
                 .content()
                 .contains("ExecStart=\"/a$b/bin/peerlink-server\" -c \"" + scratch
-                        + "/\\\"50%%\\\" $$x @HOST@/router.conf\"\n");
+                        + "/\\\"50%%\\\" $$x @HOST@/router.conf\"\n")
+                .contains("BindPaths=\"" + scratch + "/\\\"50%%\\\" $x @HOST@\"\n")
+                .contains("BindReadOnlyPaths=\"/a$b\"\n", "InaccessiblePaths=\"-/my keys\"\n");
         assertThat(directory.resolve("Caddyfile")).content().contains("https://Chat.example.com:8443 {");
+    }
+
+    @Test
+    void aRenewalReplacesOnlyTheFilesOfTheProxyAndTheService() throws IOException {
+        assertThatThrownBy(files(scratch)::renew).hasMessageEndingWith("has no router.conf");
+        for (String name : List.of("router.conf", "operators.conf", "Caddyfile", "peerlink.service")) {
+            Files.writeString(scratch.resolve(name), "old");
+        }
+
+        files(scratch).renew();
+
+        assertThat(scratch.resolve("router.conf")).hasContent("old");
+        assertThat(scratch.resolve("operators.conf")).hasContent("old");
+        assertThat(scratch.resolve("Caddyfile")).content().contains("Strict-Transport-Security");
+        assertThat(scratch.resolve("peerlink.service")).content().contains("PEERLINK_MEMORY=1g", scratch.toString());
     }
 
     @ParameterizedTest

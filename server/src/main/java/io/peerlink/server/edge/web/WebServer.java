@@ -66,12 +66,7 @@ public final class WebServer implements AutoCloseable {
                 InetAddress.getByName(config.bindHost(config.self().client()));
         HttpServerOptions options = options(config, tls).setHost(address.getHostAddress());
         var services = new RequestRouter.Services(
-                context,
-                api,
-                new BrowserPolicy(config),
-                new ConsoleFiles(config.web()),
-                config.registration(),
-                observer);
+                context, api, new BrowserPolicy(config), new ConsoleFiles(config), config.registration(), observer);
         List<Route> routes = Routes.all();
         WebServer server = new WebServer(context, tls.isPresent());
         // Vert.x refuses to deploy one instance on several event loops.

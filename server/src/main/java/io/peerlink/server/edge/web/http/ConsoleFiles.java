@@ -9,6 +9,7 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.util.Base64;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -85,14 +86,27 @@ public final class ConsoleFiles {
 
     private final List<String> urls;
     private final boolean servesChat;
+    private final boolean servesCommunity;
+    private final List<String> publicHosts;
+    private final String ownHost;
     private final Map<String, Content> cache = new ConcurrentHashMap<>();
 
     /** @param policy the content security policy of a page; empty for all other files */
     record Content(ByteString bytes, ByteString gzipped, String type, String etag, Optional<String> policy) {}
 
-    public ConsoleFiles(ServerConfig.Web web) {
-        this.urls = web.urls();
-        this.servesChat = web.chat();
+    public ConsoleFiles(ServerConfig config) {
+        this.urls = config.web().urls();
+        this.servesChat = config.web().chat();
+        this.servesCommunity = servesChat && config.hasCommunity();
+        this.publicHosts = config.web().hosts();
+        this.ownHost = config.self().client().host().toLowerCase(Locale.ROOT);
+    }
+
+    /** Returns true if the root of this host belongs to the chat app. At the router's own address, it stays the console's. */
+    boolean opensChat(String hostHeader) {
+        String host = hostHeader.toLowerCase(Locale.ROOT).replaceFirst(":[0-9]*$", "");
+        boolean isOwn = host.isEmpty() || host.equals(ownHost) || ServerConfig.Web.isLoopbackName(host);
+        return servesCommunity && (publicHosts.contains(host) || !isOwn);
     }
 
     /** Returns the class path resource for a request path, which need not exist; empty if no file can have this path. */
@@ -100,7 +114,8 @@ public final class ConsoleFiles {
         if (path.startsWith("/chat/")) {
             return Optional.ofNullable(servesChat ? CHAT_FILES.get(path) : null);
         }
-        if (path.equals("/")) {
+        // Without a final slash, the page's relative addresses are the same for both.
+        if (path.equals("/") || path.equals("/console")) {
             return Optional.of(PAGE);
         }
         Matcher asset = ASSET.matcher(path);

@@ -97,6 +97,12 @@ final class RequestCycle {
                 return;
             }
             ConsoleFiles files = services.console();
+            if (request.path().equals("/")
+                    && files.opensChat(Objects.requireNonNullElse(request.getHeader("Host"), ""))) {
+                response.putHeader("Location", "chat/");
+                respond(302, Buffer.buffer());
+                return;
+            }
             String resource = files.resource(request.path()).orElseThrow(RequestCycle::noSuchFile);
             files.cached(resource).ifPresentOrElse(this::respondWithFile, () -> {
                 connection.process();
@@ -112,7 +118,7 @@ final class RequestCycle {
                 404,
                 ErrorCode.BAD_REQUEST,
                 "no such file",
-                "the console is at /, and the chat app at /chat/ unless web.chat is false");
+                "the console is at /console, and the chat app at /chat/ unless web.chat is false");
     }
 
     private void respondWithFile(ConsoleFiles.Content file) {
