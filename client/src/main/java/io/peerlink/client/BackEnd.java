@@ -15,7 +15,9 @@ import io.peerlink.protocol.v1.ListManagedGroupsRequest;
 import io.peerlink.protocol.v1.ListReactorsRequest;
 import io.peerlink.protocol.v1.ListUserBlocksRequest;
 import io.peerlink.protocol.v1.PutUserRequest;
+import io.peerlink.protocol.v1.RequestBackupRequest;
 import io.peerlink.protocol.v1.UserResponse;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -23,12 +25,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Manages the users and the managed groups of a JWT issuer. Obtain an instance from {@link PeerLinkClient#backEnd}. Every call is safe to repeat, and fails with NOT_PERMITTED unless an operator has made this peer the
  * issuer's back end. A subject is the value of the name claim in the user's JWTs. Thread-safe.
  */
 public final class BackEnd {
+    private static final long BACKUP_POLL_MS = 500;
+
     private final String issuer;
     private final Queries queries;
 
@@ -336,6 +342,36 @@ public final class BackEnd {
      */
     public ImportMarks importMarks(long file) {
         return new ImportMarks(issuer, file, queries);
+    }
+
+    /**
+     * Makes the routers back up everything that they have acknowledged, for example after an import. It completes when the backup is
+     * verified, which can take minutes.
+     *
+     * @return the backup's name in {@code backups.dir}; empty if the router has no such directory. If the backup fails, the future fails
+     *     with an {@link IOException}, and the router's log has the cause.
+     */
+    public CompletableFuture<Optional<String>> backUp() {
+        return backUp(0);
+    }
+
+    private CompletableFuture<Optional<String>> backUp(long index) {
+        return queries.call(
+                        Rpc.REQUEST_BACKUP,
+                        RequestBackupRequest.newBuilder().setIndex(index).build())
+                .thenCompose(progress -> {
+                    if (progress.getFailed()) {
+                        return CompletableFuture.failedFuture(new IOException("the router could not write the backup"));
+                    }
+                    if (progress.getIndex() == 0 || !progress.getBackup().isEmpty()) {
+                        return CompletableFuture.completedFuture(
+                                Optional.of(progress.getBackup()).filter(name -> !name.isEmpty()));
+                    }
+                    Executor later =
+                            CompletableFuture.delayedExecutor(BACKUP_POLL_MS, TimeUnit.MILLISECONDS, Runnable::run);
+                    return CompletableFuture.supplyAsync(progress::getIndex, later)
+                            .thenCompose(this::backUp);
+                });
     }
 
     /** Returns the feed of the issuer's changed groups, on which {@link #follow} is built. */

@@ -4,6 +4,7 @@ import io.peerlink.server.agreement.AgreedClock;
 import io.peerlink.server.agreement.ClusterClock;
 import io.peerlink.server.agreement.ReplicaAgreement;
 import io.peerlink.server.audit.AuditLog;
+import io.peerlink.server.backup.EmptyCommunity;
 import io.peerlink.server.backup.PinnedCheckpoint;
 import io.peerlink.server.backup.ScheduledBackups;
 import io.peerlink.server.cluster.EmptyStart;
@@ -200,6 +201,7 @@ public final class PeerLinkServer implements AutoCloseable {
 
     private DataDirectory identify(ServerConfig config, boolean join) throws IOException {
         DataDirectory found = DataDirectory.open(config.dataDir(), config.clusterId(), config.routerId(), join);
+        EmptyCommunity.refuseUnlessNew(config, found);
         if (!config.joinWhenEmpty() || !found.isUnclaimed()) {
             return found;
         }
@@ -256,13 +258,10 @@ public final class PeerLinkServer implements AutoCloseable {
         Dispatcher dispatcher = part("dispatch", new Dispatcher(raft));
         LeaderTasks tasks = createLeaderTasks(config, replication, threads);
         EdgeContext context = createEdgeContext(config, tasks.retentions(), replication, dispatcher, threads, meters);
-        Edge edge = createEdge(
-                context,
-                replication,
-                access(config, replication.log(), meters, tasks.purges(), tasks.webhooks()),
-                meters);
         Readiness readiness = new Readiness(
                 config.routerId(), raft::status, leadership, replication.log()::reachesMajority, context.freeSpace());
+        Optional<ScheduledBackups> backups = backups(config, readiness);
+        Edge edge = createEdge(context, replication, access(config, replication.log(), meters, tasks, backups), meters);
         meters.watch(tasks.webhooks());
         meters.watch(unsetRetentions);
         meters.watch(leadership, replication.log()::waitingNanos);
@@ -287,7 +286,7 @@ public final class PeerLinkServer implements AutoCloseable {
         scheduleClientChecks(threads.timer(), edge, readiness, replication);
         scheduleClusterChecks(config, threads, duties, tasks);
         scheduleFileReloads(threads.timer());
-        scheduleBackups(config, readiness, meters);
+        backups.ifPresent(configured -> schedule(configured, meters));
     }
 
     private Threads createThreads() {
@@ -471,21 +470,21 @@ public final class PeerLinkServer implements AutoCloseable {
                 new ClusterEventLog(config.routerId(), raft::status, raft::unreachableMembers));
     }
 
-    private void scheduleBackups(ServerConfig config, Readiness readiness, RouterMeters meters) {
-        config.backups().dir().ifPresent(directory -> {
-            ScheduledBackups backups = new ScheduledBackups(
-                    config,
-                    directory,
-                    new ScheduledBackups.Source(
-                            this::epoch, () -> readiness.check().ready(), raft::takeCheckpoint, raft::diskReserveBytes),
-                    unsetRetentions,
-                    InstantSource.system());
-            meters.watch(backups);
-            ScheduledThreadPoolExecutor thread =
-                    new ScheduledThreadPoolExecutor(1, task -> new Thread(task, "scheduled-backup"));
-            part("scheduled backups", thread::shutdownNow);
-            Periodic.startNow(thread, ROUTER_POLL_MS, backups);
-        });
+    private Optional<ScheduledBackups> backups(ServerConfig config, Readiness readiness) {
+        ScheduledBackups.Source source = new ScheduledBackups.Source(
+                this::epoch, () -> readiness.check().ready(), raft::takeCheckpoint, raft::diskReserveBytes);
+        return config.backups()
+                .dir()
+                .map(directory ->
+                        new ScheduledBackups(config, directory, source, unsetRetentions, InstantSource.system()));
+    }
+
+    private void schedule(ScheduledBackups backups, RouterMeters meters) {
+        meters.watch(backups);
+        ScheduledThreadPoolExecutor thread =
+                new ScheduledThreadPoolExecutor(1, task -> new Thread(task, "scheduled-backup"));
+        part("scheduled backups", thread::shutdownNow);
+        Periodic.startNow(thread, ROUTER_POLL_MS, backups);
     }
 
     private void scheduleFileReloads(ScheduledExecutorService timer) {
@@ -515,8 +514,8 @@ public final class PeerLinkServer implements AutoCloseable {
             ServerConfig config,
             ClusterLog log,
             RouterMeters meters,
-            PurgeCoordinator purges,
-            WebhookDispatcher webhooks)
+            LeaderTasks tasks,
+            Optional<ScheduledBackups> backups)
             throws IOException {
         return new ClusterAccess(
                 log,
@@ -536,9 +535,10 @@ public final class PeerLinkServer implements AutoCloseable {
                                         config.access().auditBytes(),
                                         config.access().auditKeepBytes()),
                                 InstantSource.system())),
-                purges,
-                webhooks,
-                unsetRetentions);
+                tasks.purges(),
+                tasks.webhooks(),
+                unsetRetentions,
+                backups);
     }
 
     private WebhookDispatcher webhooks(ServerConfig config, CommandBatcher batcher, ClusterClock clock) {

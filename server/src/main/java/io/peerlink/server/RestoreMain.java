@@ -8,6 +8,7 @@ import io.peerlink.server.config.ServerConfig;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Path;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -39,6 +40,7 @@ final class RestoreMain {
             System.out.println("restored router " + config.routerId() + " of cluster " + config.clusterId()
                     + " at index " + restored.position().index() + " of term "
                     + restored.position().term() + ", digest " + restored.digest());
+            printConsequences(restored);
             if (hold) {
                 System.out.println("schedules and webhooks are on hold until you run: peerlink admin release");
             }
@@ -63,5 +65,21 @@ final class RestoreMain {
             System.err.println("error: FAILED " + e);
             return EXIT_FAILED;
         }
+    }
+
+    private static void printConsequences(Restore.Restored restored) {
+        if (restored.voidedLinks() > 0) {
+            System.out.println("voided all " + restored.voidedLinks()
+                    + " sign-in links of the backup; create new ones with: peerlink admin sign-in-link");
+        }
+        System.out.print("""
+                everything after %s is undone:
+                  later messages, users and sign-ins are lost
+                  ended sign-ins, revoked tokens, replaced keys, and used or revoked invites work again
+                  suspended, locked, erased, banned and removed peers are back
+                  retracted messages, deleted groups and removed webhooks are back
+                  cancelled and sent schedules are pending again
+                repeat those changes before you admit clients; see "Restore" in docs/operating.md
+                """.formatted(restored.stateAt().truncatedTo(ChronoUnit.SECONDS)));
     }
 }

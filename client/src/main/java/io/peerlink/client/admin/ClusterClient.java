@@ -157,6 +157,17 @@ public final class ClusterClient implements AutoCloseable {
         return values;
     }
 
+    /** Returns the status of a router's scheduled backups; empty if it takes none. Fails like {@link #router}. */
+    public Optional<BackupStatus> backups(String hostPort) {
+        return Optional.of(getRouter(hostPort, GetRouterRequest.getDefaultInstance()))
+                .filter(GetRouterResponse::hasBackups)
+                .map(GetRouterResponse::getBackups)
+                .map(status -> new BackupStatus(
+                        status.hasAgeMs() ? Optional.of(Duration.ofMillis(status.getAgeMs())) : Optional.empty(),
+                        Duration.ofMillis(status.getIntervalMs()),
+                        status.getSharesDataDisk()));
+    }
+
     WebEndpoint webEndpoint(String hostPort) {
         GetChallengeResponse router = call(hostPort, this::challenge);
         return new WebEndpoint(

@@ -53,6 +53,8 @@ public final class Rpc<Q, R> {
             read(ChatGrpc.getGetThreadMethod());
     public static final Rpc<SetFollowingRequest, SetFollowingResponse> SET_FOLLOWING =
             change(ChatGrpc.getSetFollowingMethod());
+    public static final Rpc<RequestBackupRequest, RequestBackupResponse> REQUEST_BACKUP =
+            read(BackupsGrpc.getRequestBackupMethod());
     public static final Rpc<GetGroupRequest, GroupInfo> GET_GROUP =
             read(GroupsGrpc.getGetGroupMethod());
     public static final Rpc<ListPublicGroupsRequest, ListPublicGroupsResponse> LIST_PUBLIC_GROUPS =

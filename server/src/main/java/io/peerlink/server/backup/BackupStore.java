@@ -19,11 +19,14 @@ import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -33,7 +36,7 @@ import java.util.stream.Stream;
  * <p>A cluster that lost its data keeps its id, so the directory can hold backups of several histories. The epoch in a backup's tables
  * tells them apart.
  */
-final class BackupStore {
+public final class BackupStore {
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
 
@@ -54,7 +57,7 @@ final class BackupStore {
      */
     record Listing(List<Instant> own, List<Instant> foreign) {}
 
-    BackupStore(Path directory, ServerConfig config) {
+    public BackupStore(Path directory, ServerConfig config) {
         this.directory = directory;
         this.config = config;
         this.prefix = config.clusterId() + "-";
@@ -103,7 +106,14 @@ final class BackupStore {
         CheckpointFiles.delete(partial);
     }
 
-    private List<Instant> times() throws IOException {
+    /** Returns true if the directory is on the file system of the router's data. A bind mount does not make it another one. */
+    public boolean sharesDataDisk() throws IOException {
+        return Files.exists(config.dataDir())
+                && Files.getAttribute(directory, "unix:dev").equals(Files.getAttribute(config.dataDir(), "unix:dev"));
+    }
+
+    /** Returns the times of the complete backups of all histories, newest first. */
+    public List<Instant> times() throws IOException {
         if (!Files.isDirectory(directory)) {
             // Creating it could hide that a disk is not mounted.
             throw new IOException(directory + " is not a directory; create or mount it (backups.dir)");
@@ -173,13 +183,21 @@ final class BackupStore {
         }
     }
 
-    /** Deletes all but {@code keep} of a history's backups up to this time. Later ones come from a wrong clock or from another router. */
-    void prune(long epoch, Instant upTo, int keep) throws IOException {
+    /**
+     * Deletes a history's backups up to this time, except for the newest {@code keep} and the first of each of the last {@code keep}
+     * intervals. Requested backups therefore displace no scheduled ones. Later backups come from a wrong clock or from another router.
+     */
+    void prune(long epoch, Instant upTo, int keep, ToLongFunction<Instant> intervalOf) throws IOException {
         // A backup may have been replaced or damaged since it was read.
         epochs.clear();
-        for (Instant old : list(epoch).own().stream()
-                .filter(time -> !time.isAfter(upTo))
+        List<Instant> times =
+                list(epoch).own().stream().filter(time -> !time.isAfter(upTo)).toList();
+        Map<Long, Instant> firstOfInterval = new LinkedHashMap<>();
+        times.forEach(time -> firstOfInterval.put(intervalOf.applyAsLong(time), time));
+        Set<Instant> scheduled = firstOfInterval.values().stream().limit(keep).collect(Collectors.toSet());
+        for (Instant old : times.stream()
                 .skip(keep)
+                .filter(time -> !scheduled.contains(time))
                 .toList()) {
             try {
                 DurableFiles.move(pathOf(old), partial);

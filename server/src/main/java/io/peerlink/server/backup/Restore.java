@@ -1,6 +1,8 @@
 package io.peerlink.server.backup;
 
+import com.google.protobuf.ByteString;
 import io.peerlink.log.v1.Batch;
+import io.peerlink.log.v1.SignInCommand;
 import io.peerlink.server.backup.RestoreException.Kind;
 import io.peerlink.server.config.ServerConfig;
 import io.peerlink.server.disk.DurableFiles;
@@ -12,7 +14,9 @@ import io.peerlink.server.raft.storage.RestoredLog;
 import io.peerlink.server.raft.storage.StoredData;
 import io.peerlink.statemachine.Formats;
 import io.peerlink.statemachine.LogPosition;
+import io.peerlink.statemachine.SignInView;
 import io.peerlink.statemachine.StateDigest;
+import io.peerlink.statemachine.StateView;
 import io.peerlink.statemachine.UnsupportedFormatException;
 import io.peerlink.statemachine.engine.StateMachine;
 import io.peerlink.statemachine.snapshot.Checkpoint;
@@ -21,6 +25,7 @@ import io.peerlink.statemachine.snapshot.CheckpointFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
@@ -33,6 +38,7 @@ import java.util.UUID;
  */
 public final class Restore {
     private static final int ORIGIN_DIGEST_CHARACTERS = 16;
+    private static final int LINKS_PER_COMMAND = 500;
 
     private final ServerConfig config;
     private final BackupDirectory backup;
@@ -43,14 +49,18 @@ public final class Restore {
     private final Checkpoint checkpoint;
 
     private final boolean hold;
+    private Instant stateAt = Instant.EPOCH;
+    private int voidedLinks;
 
     /**
      * The result of a restore.
      *
      * @param position the backup's position
      * @param digest the verified digest of the backup's tables
+     * @param stateAt the cluster's clock at that position
+     * @param voidedLinks the number of sign-in links that the backup had
      */
-    public record Restored(LogPosition position, String digest) {}
+    public record Restored(LogPosition position, String digest, Instant stateAt, int voidedLinks) {}
 
     Restore(ServerConfig config, BackupDirectory backup, boolean hold) {
         this.hold = hold;
@@ -84,10 +94,11 @@ public final class Restore {
     }
 
     private static Restored restore(ServerConfig config, BackupDirectory backup, boolean hold) throws IOException {
-        for (Step step : new Restore(config, backup, hold).steps()) {
+        Restore restore = new Restore(config, backup, hold);
+        for (Step step : restore.steps()) {
             step.run();
         }
-        return new Restored(backup.position(), backup.digest());
+        return new Restored(backup.position(), backup.digest(), restore.stateAt, restore.voidedLinks);
     }
 
     private static void checkTarget(ServerConfig config, String clusterId, boolean otherCluster) {
@@ -196,26 +207,57 @@ public final class Restore {
     }
 
     private void sync() throws IOException {
-        (hold ? withHold() : checkpoint).sync();
+        amended().sync();
+        // The start depends on the backup's content, which the first claim could not know.
+        claim();
         log.finish(backup.position().term());
     }
 
     /** Returns the position from which the new cluster's log continues. */
     private LogPosition start() {
-        return new LogPosition(backup.position().term(), backup.position().index() + (hold ? 1 : 0));
+        return new LogPosition(backup.position().term(), backup.position().index() + (hold || voidedLinks > 0 ? 1 : 0));
     }
 
-    /** Replaces the checkpoint with one that is on hold, so that the hold precedes the first tick. Every router derives the same state. */
-    private Checkpoint withHold() {
-        Batch.Builder entry = Batch.newBuilder().setFormat(Formats.VERSION_0_4);
-        entry.addCommandsBuilder().getOperatorCommandBuilder().setHold(true);
+    /**
+     * Replaces the checkpoint with one that has the hold and no sign-in links, so that both precede the first tick and the first client.
+     * Every router derives the same state.
+     */
+    private Checkpoint amended() {
         try (StateMachine machine = StateMachine.open(staging.resolve("live"), checkpoint)) {
+            stateAt = Instant.ofEpochMilli(machine.view().clockMs());
+            Batch.Builder entry = Batch.newBuilder();
+            voidLinks(machine.view(), entry);
+            if (hold) {
+                entry.addCommandsBuilder().getOperatorCommandBuilder().setHold(true);
+            }
+            if (entry.getCommandsCount() == 0) {
+                return checkpoint;
+            }
+            entry.setFormat(voidedLinks > 0 ? Formats.VERSION_0_8 : Formats.VERSION_0_4);
             machine.apply(start(), entry.build());
-            Checkpoint held = machine.checkpoint(log.checkpoints(), start());
+            Checkpoint amended = machine.checkpoint(log.checkpoints(), start());
             CheckpointFiles.delete(checkpoint.directory());
             CheckpointFiles.sync(log.checkpoints());
-            return held;
+            return amended;
         }
+    }
+
+    /** Any link may have been used or revoked after the backup. */
+    private void voidLinks(StateView view, Batch.Builder entry) {
+        ByteString after = ByteString.EMPTY;
+        do {
+            SignInView.Page<SignInView.Link> page =
+                    view.signIns().links("", "", after, LINKS_PER_COMMAND, view.clockMs());
+            SignInCommand.RevokeLinks.Builder links = SignInCommand.RevokeLinks.newBuilder();
+            page.entries()
+                    .forEach(
+                            link -> links.addLinksBuilder().setPeer(link.peer()).setHash(link.hash()));
+            if (links.getLinksCount() > 0) {
+                entry.addCommandsBuilder().getSignInCommandBuilder().setRevokeLinks(links);
+            }
+            voidedLinks += links.getLinksCount();
+            after = page.next();
+        } while (!after.isEmpty());
     }
 
     private void move() throws IOException {

@@ -22,7 +22,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Takes a backup of this router's state whenever the directory has none from the current interval. The directory is the only record,
- * so the schedule survives restarts, and a router stands in for another that shares the directory.
+ * so the schedule survives restarts, and a router stands in for another that shares the directory. It also takes a backup
+ * on {@link #request}.
  *
  * <p>Run it periodically on a thread of its own, because it blocks during a backup. The other methods are thread-safe.
  */
@@ -48,6 +49,13 @@ public final class ScheduledBackups implements Runnable {
     private final AtomicLong failures = new AtomicLong();
     private volatile @Nullable Instant newest;
     private volatile int foreign;
+    private volatile boolean sharesDataDisk;
+    /** The highest log index for which a backup was requested. */
+    private final AtomicLong requestedIndex = new AtomicLong();
+    /** The requested index at the time of the last failure. */
+    private volatile long failedIndex;
+
+    private volatile Finished finished = new Finished(0, "");
     private boolean started;
     private boolean keepIsRecorded;
     private Instant retryAt = Instant.MIN;
@@ -66,6 +74,11 @@ public final class ScheduledBackups implements Runnable {
             Supplier<Checkpoint> checkpoint,
             LongSupplier reserveBytes) {}
 
+    /** @param backup the name of a backup that includes the requested index, once there is one */
+    public record Progress(Optional<String> backup, boolean failed) {}
+
+    private record Finished(long index, String name) {}
+
     public ScheduledBackups(
             ServerConfig config, Path directory, Source source, UnsetRetentions unset, InstantSource clock) {
         this.schedule = config.backups();
@@ -77,10 +90,22 @@ public final class ScheduledBackups implements Runnable {
                 .multipliedBy(config.routers().indexOf(config.self()));
     }
 
+    /** Asks for a backup that includes this log index, and returns at once. A repeat reports the progress. */
+    public Progress request(long index) {
+        requestedIndex.accumulateAndGet(index, Math::max);
+        Finished last = finished;
+        return last.index() >= index
+                ? new Progress(Optional.of(last.name()), false)
+                : new Progress(Optional.empty(), failedIndex >= index);
+    }
+
     @Override
     public void run() {
         Instant now = clock.instant();
-        if (now.isBefore(retryAt) && !now.plus(RETRY_MAX).isBefore(retryAt)) {
+        long requested = requestedIndex.get();
+        if (requested == failedIndex
+                && now.isBefore(retryAt)
+                && !now.plus(RETRY_MAX).isBefore(retryAt)) {
             return;
         }
         try {
@@ -90,7 +115,7 @@ public final class ScheduledBackups implements Runnable {
             }
             OptionalLong epoch = source.epoch().get();
             if (epoch.isPresent()) {
-                takeIfDue(epoch.getAsLong(), now);
+                takeIfDue(epoch.getAsLong(), now, requested);
                 recordKeep();
             }
         } catch (IOException | RuntimeException e) {
@@ -98,6 +123,7 @@ public final class ScheduledBackups implements Runnable {
                 return;
             }
             failures.incrementAndGet();
+            failedIndex = requested;
             Duration pause = Collections.min(List.of(RETRY_MAX, schedule.interval()));
             retryAt = clock.instant().plus(pause);
             LOGGER.error("the scheduled backup failed, and is retried in {} s: {}", pause.toSeconds(), describe(e));
@@ -112,7 +138,7 @@ public final class ScheduledBackups implements Runnable {
         }
     }
 
-    private void takeIfDue(long epoch, Instant now) throws IOException {
+    private void takeIfDue(long epoch, Instant now, long requested) throws IOException {
         // Look before the listing, so that a backup that completes in between is not missed by both.
         boolean inProgress = store.isAnotherInProgress(now, schedule.interval().dividedBy(PATIENCES_PER_INTERVAL));
         BackupStore.Listing listing = store.list(epoch);
@@ -129,11 +155,19 @@ public final class ScheduledBackups implements Runnable {
                 .filter(time -> time.isBefore(now.plus(CLOCK_SKEW)))
                 .findFirst();
         newest = last.orElse(null);
-        if (last.map(time -> isDue(time, now)).orElse(true)
+        sharesDataDisk = store.sharesDataDisk();
+        if (last.isPresent() && finished.index() < requested) {
+            finish(store.pathOf(last.get()));
+        }
+        if ((finished.index() < requested || last.map(time -> isDue(time, now)).orElse(true))
                 && !inProgress
                 && source.current().getAsBoolean()) {
             take(epoch, now);
         }
+    }
+
+    private void finish(Path backup) {
+        finished = new Finished(BackupDirectory.read(backup).position().index(), String.valueOf(backup.getFileName()));
     }
 
     private static String describe(Exception failure) {
@@ -154,11 +188,12 @@ public final class ScheduledBackups implements Runnable {
         Path backup =
                 store.add(source.checkpoint().get(), now, source.reserveBytes().getAsLong());
         newest = now;
+        finish(backup);
         LOGGER.info(
                 "wrote and verified the backup {} in {} s",
                 backup,
                 Duration.between(now, clock.instant()).toSeconds());
-        store.prune(epoch, now, kept.count());
+        store.prune(epoch, now, kept.count(), this::intervalOf);
     }
 
     /** Returns the age of this history's newest backup in the directory, which is infinite if there is none. */
@@ -172,6 +207,10 @@ public final class ScheduledBackups implements Runnable {
     /** Returns the number of backups in the directory that belong to another history, or whose history cannot be read. */
     public int foreign() {
         return foreign;
+    }
+
+    public boolean sharesDataDisk() {
+        return sharesDataDisk;
     }
 
     public long intervalSeconds() {

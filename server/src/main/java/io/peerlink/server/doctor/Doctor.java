@@ -1,6 +1,7 @@
 package io.peerlink.server.doctor;
 
 import io.peerlink.server.audit.AuditCheck;
+import io.peerlink.server.backup.EmptyCommunity;
 import io.peerlink.server.config.ExposureWarning;
 import io.peerlink.server.config.OperatorList;
 import io.peerlink.server.config.ServerConfig;
@@ -60,6 +61,7 @@ public final class Doctor {
                 .forEach(warning -> doctor.add(Level.WARN, "access", warning.problem(), warning.advice()));
         doctor.findings.addAll(SignInCheck.examine(config));
         doctor.disk();
+        doctor.findings.addAll(BackupCheck.examine(config, Instant.now()));
         doctor.audit();
         doctor.data(running);
         return List.copyOf(doctor.findings);
@@ -287,6 +289,7 @@ public final class Doctor {
     private void data(boolean running) {
         try {
             DataDirectory data = DataDirectory.open(config.dataDir(), config.clusterId(), config.routerId(), false);
+            EmptyCommunity.refuseUnlessNew(config, data);
             findings.add(Finding.ok(
                     "identity",
                     data.isFresh()

@@ -7,6 +7,7 @@ import com.google.protobuf.ByteString;
 import io.peerlink.log.v1.Batch;
 import io.peerlink.log.v1.Command;
 import io.peerlink.log.v1.RegisterPeer;
+import io.peerlink.log.v1.SignInCommand;
 import io.peerlink.server.config.ConfigLoader;
 import io.peerlink.server.config.ServerConfig;
 import io.peerlink.server.doctor.Doctor;
@@ -16,6 +17,7 @@ import io.peerlink.server.identity.StartRefusedException;
 import io.peerlink.server.raft.storage.RestoredLog;
 import io.peerlink.statemachine.Formats;
 import io.peerlink.statemachine.LogPosition;
+import io.peerlink.statemachine.SignInView;
 import io.peerlink.statemachine.engine.StateMachine;
 import io.peerlink.statemachine.snapshot.Checkpoint;
 import java.io.IOException;
@@ -101,7 +103,9 @@ final class RestoreTest {
 
     @Test
     void aRestoreWithAHoldStartsOneEntryLaterAndFromAnotherOrigin() throws IOException {
-        assertThat(Restore.run(config, backup, false, true)).isEqualTo(new Restore.Restored(POSITION, digest));
+        assertThat(Restore.run(config, backup, false, true))
+                .extracting(Restore.Restored::position, Restore.Restored::digest)
+                .containsExactly(POSITION, digest);
 
         List<Checkpoint> checkpoints = Checkpoint.list(
                 RestoredLog.in(DataDirectory.log(config.dataDir()), config).checkpoints());
@@ -113,6 +117,51 @@ final class RestoreTest {
                     .isEqualTo(machine.view().applied().index())
                     .isEqualTo(POSITION.index() + 1);
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aRestoreVoidsEverySignInLink(boolean hold) throws IOException {
+        Batch.Builder entry = Batch.newBuilder().setFormat(Formats.VERSION_0_8).setTimeMs(1);
+        SignInCommand.CreateLinks.Builder links = SignInCommand.CreateLinks.newBuilder()
+                .setIssuer("club")
+                .setUses(1)
+                .setTtlMs(1_000);
+        // More than one page, with a link for new users.
+        for (int user = 0; user <= 600; user++) {
+            String name = user == 0 ? "" : "user" + user;
+            if (user > 0) {
+                entry.addCommandsBuilder()
+                        .getRegisterPeerBuilder()
+                        .setName(name)
+                        .setIssuer("club");
+            }
+            links.addLinksBuilder().setPeer(name).setHash(ByteString.copyFromUtf8("%-32d".formatted(user)));
+        }
+        entry.addCommandsBuilder().getSignInCommandBuilder().setCreateLinks(links);
+        try (StateMachine machine = StateMachine.open(directory.resolve("live"), null)) {
+            machine.apply(POSITION, entry.build());
+            assertThat(linksOf(machine)).hasSize(601);
+            writeBackup(machine.checkpoint(Files.createDirectory(directory.resolve("linked")), POSITION));
+        }
+
+        Restore.run(config, backup, false, hold);
+
+        List<Checkpoint> checkpoints = Checkpoint.list(
+                RestoredLog.in(DataDirectory.log(config.dataDir()), config).checkpoints());
+        try (StateMachine machine = StateMachine.open(directory.resolve("live"), checkpoints.getFirst())) {
+            assertThat(linksOf(machine)).isEmpty();
+            assertThat(machine.view().schedules().isOnHold()).isEqualTo(hold);
+            assertThat(open().owner().restoredIndex())
+                    .isEqualTo(machine.view().applied().index());
+        }
+    }
+
+    private static List<SignInView.Link> linksOf(StateMachine machine) {
+        return machine.view()
+                .signIns()
+                .links("", "", ByteString.EMPTY, 1_000, 1)
+                .entries();
     }
 
     /** Uses a symbolic link loop, because permissions do not stop root. */

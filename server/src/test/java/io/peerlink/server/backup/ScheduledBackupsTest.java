@@ -113,6 +113,52 @@ final class ScheduledBackupsTest {
         assertThat(directory.resolve("n1")).as("no pinned checkpoint is left").isEmptyDirectory();
     }
 
+    private void advanceTo(long index) throws IOException {
+        LogPosition position = new LogPosition(POSITION.term(), index);
+        try (StateMachine machine = StateMachine.open(directory.resolve("live"), checkpoint)) {
+            machine.apply(
+                    position, Batch.newBuilder().setFormat(Formats.BASELINE).build());
+            checkpoint = machine.checkpoint(Files.createDirectory(directory.resolve("at" + index)), position);
+        }
+    }
+
+    @Test
+    void requestedBackupsDisplaceNoScheduledOnes() throws IOException {
+        ScheduledBackups router = router("n1");
+        runAt("01T12:00", router);
+        runAt("02T03:00", router);
+
+        for (int hour = 10; hour <= 13; hour++) {
+            advanceTo(hour);
+            assertThat(router.request(hour).backup()).isEmpty();
+            runAt("02T" + hour + ":00", router);
+            runAt("02T" + hour + ":01", router);
+            assertThat(router.request(hour).backup()).contains("acme-20300102T" + hour + "0000Z");
+        }
+
+        assertThat(entries())
+                .containsExactlyInAnyOrder(
+                        "acme-20300101T120000Z",
+                        "acme-20300102T030000Z",
+                        "acme-20300102T120000Z",
+                        "acme-20300102T130000Z");
+    }
+
+    @Test
+    void aRequestLearnsOfAFailureAndTheNextNeedNotWait() throws IOException {
+        ScheduledBackups router = router("n1");
+        reserveBytes = Long.MAX_VALUE / 2;
+        router.request(POSITION.index());
+        runAt("01T12:00", router);
+        assertThat(router.request(POSITION.index()).failed()).isTrue();
+
+        reserveBytes = 0;
+        advanceTo(8);
+        assertThat(router.request(8).failed()).isFalse();
+        runAt("01T12:01", router);
+        assertThat(router.request(8).backup()).contains("acme-20300101T120100Z");
+    }
+
     @Test
     void aLongerKeepStaysInForceWhenItIsNoLongerSet() {
         keep = Map.of("PEERLINK_BACKUPS_KEEP", "9");

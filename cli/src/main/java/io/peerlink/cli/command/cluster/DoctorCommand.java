@@ -7,8 +7,10 @@ import io.peerlink.cli.options.CommonOptions;
 import io.peerlink.cli.output.OutputFormat;
 import io.peerlink.cli.output.Table;
 import io.peerlink.client.PeerLinkException;
+import io.peerlink.client.admin.BackupStatus;
 import io.peerlink.client.admin.ClusterClient;
 import io.peerlink.client.admin.RouterInfo;
+import io.peerlink.text.BackupAdvice;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -34,8 +36,8 @@ import picocli.CommandLine.Spec;
         name = "doctor",
         header = "Diagnose a running cluster, or check a machine before starting a router.",
         description = {
-            "Without -c, queries every router and compares versions, clocks, log positions and disks. With -c, checks",
-            "Java, ports, disk space, fsync latency, configuration, log and checkpoints on this machine; the router",
+            "Without -c, queries every router and compares versions, clocks, log positions, disks and backups. With -c,",
+            "checks Java, ports, disk space, fsync latency, configuration, backups, log and checkpoints here; the router",
             "must be stopped. Each check reports ok, warn or fail, with advice. Exits with 1 if a check fails."
         })
 public final class DoctorCommand implements Callable<Integer> {
@@ -133,6 +135,7 @@ public final class DoctorCommand implements Callable<Integer> {
             disk(router);
             clock(cluster, result.route(), router.routerId());
             retentions(cluster, result.route(), router.routerId());
+            backups(cluster, result.route(), router.routerId());
         }
         leader.ifPresent(leading -> voters(leading.routers(), results));
         same("cluster", clusters, FAIL, "--servers must name routers of one cluster");
@@ -245,6 +248,32 @@ public final class DoctorCommand implements Callable<Integer> {
                             "set " + key + " = " + value + " on this router, or the value that you want now"));
         } catch (PeerLinkException e) {
             add(WARN, "retention", routerId, "does not answer: " + e.code(), "try again");
+        }
+    }
+
+    private void backups(ClusterClient cluster, String address, String routerId) {
+        try {
+            cluster.backups(address)
+                    .ifPresentOrElse(
+                            status -> backups(status, routerId),
+                            () -> add(OK, "backups", routerId, "backups.dir is not set", ""));
+        } catch (PeerLinkException e) {
+            add(WARN, "backups", routerId, "does not answer: " + e.code(), "try again");
+        }
+    }
+
+    private void backups(BackupStatus status, String routerId) {
+        boolean recent = status.age()
+                .filter(age -> !BackupAdvice.isOverdue(age, status.interval()))
+                .isPresent();
+        add(
+                recent ? OK : WARN,
+                "backups",
+                routerId,
+                BackupAdvice.describe(status.age()),
+                recent ? "" : "a backup is due; if none appears, the router's log has the cause");
+        if (status.sharesDataDisk()) {
+            add(WARN, "backup disk", routerId, BackupAdvice.SHARED_DISK, BackupAdvice.SHARED_DISK_ADVICE);
         }
     }
 

@@ -34,6 +34,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
@@ -59,6 +60,8 @@ import picocli.CommandLine.Spec;
             "Each object must be on one line, unless the file is one JSON array. docs/moving-in.md describes all fields."
         })
 public final class ImportCommand implements Callable<Integer> {
+    private static final Duration FOR_GOOD = Duration.ofDays(36_500);
+
     @Spec
     private @Nullable CommandSpec spec;
 
@@ -172,9 +175,7 @@ public final class ImportCommand implements Callable<Integer> {
     private void run(PeerTask task, Runnable read, ImportFile file, Progress progress) throws InterruptedException {
         PeerLinkClient client = task.client();
         BackEnd.Retention retention = task.await(client.backEnd(issuer).retention());
-        progress.note("retention: the routers delete a message " + Durations.format(retention.byDefault())
-                + " after its import (retention.history), unless its group has its own retention of up to "
-                + Durations.format(retention.max()));
+        progress.note("retention: the routers " + describe(retention));
         read.run();
         file.requireWithin(client.attachment().orElseThrow().limits().bodyBytesMax(), retention.max());
         ImportFile.Counts counts = file.counts();
@@ -191,6 +192,33 @@ public final class ImportCommand implements Callable<Integer> {
             Importer.check(client, issuer, file, progress);
         }
         print(task.printer(), counts, check ? 0 : Importer.run(client, issuer, file, progress));
+        if (!check) {
+            backUp(client.backEnd(issuer), progress);
+        }
+    }
+
+    private static String describe(BackEnd.Retention retention) {
+        return retention.byDefault().compareTo(FOR_GOOD) >= 0
+                ? "keep a message for good, unless its group has its own retention"
+                : "delete a message " + Durations.format(retention.byDefault())
+                        + " after its import (retention.history), unless its group has its own retention of up to "
+                        + Durations.format(retention.max());
+    }
+
+    /** The next scheduled backup can be a day away. */
+    private static void backUp(BackEnd backEnd, Progress progress) throws InterruptedException {
+        try {
+            backEnd.backUp()
+                    .get()
+                    .ifPresent(name -> progress.note("backup: " + name + " in backups.dir has the import"));
+        } catch (ExecutionException e) {
+            throw new CliException(
+                    ExitCode.FAILED,
+                    "FAILED",
+                    "the import is complete, but has no backup: "
+                            + Objects.requireNonNullElse(e.getCause(), e).getMessage(),
+                    "see the router's log, and repeat the command");
+        }
     }
 
     private static void print(Printer printer, ImportFile.Counts counts, long newMessages) {

@@ -1,6 +1,7 @@
 package io.peerlink.server.edge.admin;
 
 import io.peerlink.server.audit.AuditLog;
+import io.peerlink.server.backup.ScheduledBackups;
 import io.peerlink.server.cluster.RouterClient;
 import io.peerlink.server.config.OperatorList;
 import io.peerlink.server.config.UnsetRetentions;
@@ -22,6 +23,7 @@ import java.util.function.Supplier;
  * @param others the client for calls to other routers
  * @param operators the operators that may administer the cluster
  * @param audit this router's audit log
+ * @param backups empty if this router takes none
  */
 public record ClusterAccess(
         LinearizableReads reads,
@@ -36,4 +38,5 @@ public record ClusterAccess(
         AuditLog audit,
         PurgeCoordinator purges,
         WebhookDispatcher webhooks,
-        UnsetRetentions unsetRetentions) {}
+        UnsetRetentions unsetRetentions,
+        Optional<ScheduledBackups> backups) {}

@@ -11,6 +11,8 @@ import io.peerlink.protocol.v1.IntroduceResponse;
 import io.peerlink.protocol.v1.RouterAddress;
 import io.peerlink.protocol.v1.RouterIdentity;
 import io.peerlink.protocol.v1.RouterRole;
+import io.peerlink.protocol.v1.ScheduledBackupStatus;
+import io.peerlink.server.backup.ScheduledBackups;
 import io.peerlink.server.cluster.RouterIdentityVerifier;
 import io.peerlink.server.identity.DataDirectory;
 import io.peerlink.server.raft.EpochLog;
@@ -132,6 +134,7 @@ public final class ClusterHandler {
                 .values()
                 .forEach((key, value) ->
                         answer.addUnsetRetentionsBuilder().setKey(key).setValue(value));
+        cluster.backups().map(ClusterHandler::status).ifPresent(answer::setBackups);
         if (request.getWithLoad()) {
             answer.setLoad(load(cluster.load().get()));
         }
@@ -142,6 +145,17 @@ public final class ClusterHandler {
                     .setDigestIndex(digest.position().index());
         }
         return answer.build();
+    }
+
+    private static ScheduledBackupStatus status(ScheduledBackups backups) {
+        ScheduledBackupStatus.Builder status = ScheduledBackupStatus.newBuilder()
+                .setIntervalMs(TimeUnit.SECONDS.toMillis(backups.intervalSeconds()))
+                .setSharesDataDisk(backups.sharesDataDisk());
+        double ageSeconds = backups.ageSeconds();
+        if (Double.isFinite(ageSeconds)) {
+            status.setAgeMs(TimeUnit.SECONDS.toMillis((long) ageSeconds));
+        }
+        return status.build();
     }
 
     private static io.peerlink.protocol.v1.RouterLoad load(RouterLoad load) {

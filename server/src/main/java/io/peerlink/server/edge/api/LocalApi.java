@@ -10,6 +10,7 @@ import io.peerlink.server.edge.account.AccountHandler;
 import io.peerlink.server.edge.account.TokenHandler;
 import io.peerlink.server.edge.admin.AdminContext;
 import io.peerlink.server.edge.admin.AdminHandler;
+import io.peerlink.server.edge.admin.BackupRequests;
 import io.peerlink.server.edge.admin.BackupStream;
 import io.peerlink.server.edge.admin.ClusterAccess;
 import io.peerlink.server.edge.admin.ClusterHandler;
@@ -193,6 +194,7 @@ public final class LocalApi implements ClientApi, BackupApi {
                     new BackEndHandler(config, writes, reads));
             bindManagedGroups(admin, new ManagedGroupHandler(config, writes, reads, context.work()), withdrawals);
             bindFeedAndImports(new FeedHandler(config, polls, queries), new ImportHandler(config, writes, reads));
+            query(Operations.REQUEST_BACKUP, new BackupRequests(cluster.backups())::request);
             bindWebhooks(admin, new WebhookHandler(context, writes, reads, cluster.webhooks()));
             bindSignIns(
                     admin, new SignInHandler(context, writes, reads), new SignInLinkHandler(context, writes, reads));

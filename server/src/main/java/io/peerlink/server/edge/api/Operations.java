@@ -91,6 +91,8 @@ public final class Operations {
             TABLE.add(AdministrationGrpc.getGetErasureMethod());
     public static final Operation<GrantBackEndRequest, GrantBackEndResponse> GRANT_BACK_END =
             TABLE.add(AdministrationGrpc.getGrantBackEndMethod());
+    public static final Operation<RequestBackupRequest, RequestBackupResponse> REQUEST_BACKUP =
+            TABLE.add(BackupsGrpc.getRequestBackupMethod());
     public static final Operation<GetGroupRequest, GroupInfo> GET_GROUP =
             TABLE.add(GroupsGrpc.getGetGroupMethod());
     public static final Operation<ListPublicGroupsRequest, ListPublicGroupsResponse> LIST_PUBLIC_GROUPS =

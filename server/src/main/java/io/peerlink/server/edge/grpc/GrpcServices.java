@@ -15,6 +15,7 @@ import io.peerlink.protocol.v1.AdministrationGrpc;
 import io.peerlink.protocol.v1.BackEndsGrpc;
 import io.peerlink.protocol.v1.BackupPart;
 import io.peerlink.protocol.v1.BackupRequest;
+import io.peerlink.protocol.v1.BackupsGrpc;
 import io.peerlink.protocol.v1.ChatGrpc;
 import io.peerlink.protocol.v1.ClientFrame;
 import io.peerlink.protocol.v1.ClusterGrpc;
@@ -73,6 +74,7 @@ public final class GrpcServices {
                         AccountsGrpc.getServiceDescriptor(),
                         ClusterGrpc.getServiceDescriptor(),
                         AdministrationGrpc.getServiceDescriptor(),
+                        BackupsGrpc.getServiceDescriptor(),
                         InspectionGrpc.getServiceDescriptor())
                 .map(this::define)
                 .toList();

@@ -281,7 +281,8 @@ final class AdministrationServiceTest {
                 audit,
                 purges,
                 webhooks,
-                new UnsetRetentions());
+                new UnsetRetentions(),
+                Optional.empty());
         return new LocalApi(context, cluster);
     }
 
