@@ -21,6 +21,8 @@ public final class Baseline {
     static final String CLI_EVENT_TYPES = "cli-event-types.txt";
     static final String MCP_TOOLS = "mcp-tools.txt";
     static final String STORED_DATA = "stored-data.zip";
+    static final String UNRAISED_DATA = "log-format-10.zip";
+    static final String MIGRATING_BACKUP = "migrating-backup.zip";
     public static final String ANSWERS = "http-answers.jsonl.gz";
 
     private static final Path DIRECTORY = Checkout.root().resolve("tests-integration/src/test/baseline");
@@ -57,6 +59,7 @@ public final class Baseline {
         Files.write(baseline.resolve(CLI_EVENT_TYPES), eventTypes());
         ScriptedApis.mcpTools(distribution).write(baseline.resolve(MCP_TOOLS));
         StoredDataFixture.write(distribution, baseline.resolve(STORED_DATA));
+        UnraisedFixture.write(distribution, baseline.resolve(UNRAISED_DATA), baseline.resolve(MIGRATING_BACKUP));
         Answers.record(distribution, baseline.resolve(ANSWERS));
     }
 

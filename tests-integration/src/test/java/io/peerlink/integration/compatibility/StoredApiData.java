@@ -65,6 +65,10 @@ final class StoredApiData {
         return response.get(field).getAsString();
     }
 
+    String kept(String name) {
+        return kept.get(name).getAsString();
+    }
+
     /** Registers a peer, saves its token under its name, and returns the token. */
     String register(String name) {
         return keep(name, call("POST /peers", "", "{'name':'" + name + "'}"), "token");

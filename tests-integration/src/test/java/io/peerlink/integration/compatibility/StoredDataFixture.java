@@ -38,7 +38,7 @@ final class StoredDataFixture {
                                 + "limits.edit-window = 36500d\n"
                                 + "webhooks.allow = [\"" + webhookOrigin + "\"]\n" + StoredApiData.ISSUER.config()
                                 + "\n" + StoredGovernanceData.CONFIG + "\n" + StoredFeedData.CONFIG
-                                + "\n" + StoredRoomData.CONFIG)
+                                + "\n" + StoredRoomData.CONFIG + "\n" + StoredCommunityData.CONFIG)
                 .withWeb();
     }
 
@@ -51,7 +51,7 @@ final class StoredDataFixture {
                 .connectTimeout(PATIENCE);
     }
 
-    static void write(Path distribution, Path archive) throws IOException {
+    static void write(Path distribution, Path archive) throws IOException, InterruptedException {
         Path directory = Files.createTempDirectory("peerlink-fixture");
         StoredApplicationData application = new StoredApplicationData();
         LocalCluster cluster = router(distribution, directory, application.origin());
@@ -70,7 +70,7 @@ final class StoredDataFixture {
     }
 
     private static void run(Path distribution, LocalCluster cluster, StoredApplicationData application)
-            throws IOException {
+            throws IOException, InterruptedException {
         LocalRouter router = cluster.awaitLeader(PATIENCE);
         StoredApiData api = new StoredApiData(cluster.webUrls().get(0));
         try (PeerLinkClient alice = client(cluster, "alice").build().connect();
@@ -110,6 +110,8 @@ final class StoredDataFixture {
             feed.writeBeforeCheckpoint(admin, router, cluster.directory());
             StoredRoomData rooms = new StoredRoomData(api);
             rooms.writeBeforeCheckpoint(admin, distribution, router, cluster.directory());
+            StoredCommunityData community = new StoredCommunityData(api, admin);
+            community.writeBeforeCheckpoint(distribution, router, cluster.directory());
             admin.backup(cluster.directory().resolve(BACKUP));
             admin.checkpoint(router.clientAddress());
 
@@ -118,6 +120,7 @@ final class StoredDataFixture {
             governance.writeAfterCheckpoint();
             feed.writeAfterCheckpoint();
             rooms.writeAfterCheckpoint();
+            community.writeAfterCheckpoint();
             api.writeAfterCheckpoint(cluster.directory());
             alice.send(OutgoingMessage.text("carol", "after the checkpoint"));
             alice.sendAsync(OutgoingMessage.text("bob", "handled, not confirmed"));

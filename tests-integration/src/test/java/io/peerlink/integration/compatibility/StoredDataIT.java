@@ -23,6 +23,7 @@ import io.peerlink.client.PeerLinkClient;
 import io.peerlink.client.admin.ClusterAdmin;
 import io.peerlink.integration.structure.Checkout;
 import io.peerlink.integration.support.Clusters;
+import io.peerlink.integration.support.Tools;
 import io.peerlink.integration.support.web.WebClient;
 import io.peerlink.integration.support.web.WebResponse;
 import io.peerlink.integration.support.web.WebhookEndpoint;
@@ -33,6 +34,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -66,6 +68,12 @@ final class StoredDataIT {
     static List<Path> firstAndLastArchives() throws IOException {
         List<Path> all = archives();
         return List.of(all.get(0), all.get(all.size() - 1));
+    }
+
+    static List<Path> archivesWithACommunity() throws IOException {
+        return archives().stream()
+                .filter(archive -> archive.getParent().getFileName().toString().compareTo("0.8.0") >= 0)
+                .toList();
     }
 
     static List<Path> otherArchives() throws IOException {
@@ -109,22 +117,38 @@ final class StoredDataIT {
         Archive.unpack(archive, directory);
         Files.move(directory.resolve(StoredDataFixture.DATA), directory.resolve("unused"));
         try (LocalCluster cluster = router()) {
-            Process restore = new ProcessBuilder(
-                            DISTRIBUTION.resolve("bin/peerlink-server").toString(),
-                            "restore",
-                            directory.resolve(StoredDataFixture.BACKUP).toString(),
-                            "-c",
-                            cluster.routers().get(0).config().toString())
-                    .redirectErrorStream(true)
-                    .start();
-            String output = new String(restore.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-            assertThat(restore.waitFor()).as(output).isZero();
+            restore(cluster);
             LocalRouter router = Clusters.start(cluster);
 
             assertCheckpointContent(cluster, 3);
             assertThat(bobReceives(cluster)).containsExactly("new");
             assertThat(history(cluster)).containsExactly("Grüße", "new");
             assertApiData(router, true);
+        }
+    }
+
+    /** Restores the backup in the cluster's directory to its first router. */
+    static void restore(LocalCluster cluster) throws IOException, InterruptedException {
+        Process restore = new ProcessBuilder(
+                        DISTRIBUTION.resolve("bin/peerlink-server").toString(),
+                        "restore",
+                        cluster.directory().resolve(StoredDataFixture.BACKUP).toString(),
+                        "-c",
+                        cluster.routers().get(0).config().toString())
+                .redirectErrorStream(true)
+                .start();
+        String output = new String(restore.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertThat(restore.waitFor()).as(output).isZero();
+    }
+
+    @Tag("extended")
+    @ParameterizedTest
+    @MethodSource("archivesWithACommunity")
+    void theChatAppOpensWhatItSavedInABrowser(Path archive) throws Exception {
+        Tools.require("chromium");
+        Archive.unpack(archive, directory);
+        try (LocalCluster cluster = router()) {
+            StoredCommunityData.runBrowser("open", Clusters.start(cluster), directory, Map.of());
         }
     }
 
@@ -192,6 +216,10 @@ final class StoredDataIT {
         // Since release 0.7.0.
         if (kept.has("steward")) {
             new StoredRoomCheck(router, kept, restored).run(DISTRIBUTION, directory);
+        }
+        // Since release 0.8.0.
+        if (kept.has("clerk")) {
+            new StoredCommunityCheck(router, kept, restored).run();
         }
     }
 

@@ -56,11 +56,7 @@ final class StoredRoomData {
         api.call("POST /conversations/deal/messages", ISSUER.valid("host"), "an offer");
         api.call("DELETE /groups/deal/members/guest", backEnd, "");
 
-        for (Map.Entry<String, String> file : EXPORT.entrySet()) {
-            Path path = directory.resolve(SLACK).resolve(file.getKey());
-            Files.createDirectories(path.getParent());
-            Files.writeString(path, file.getValue().replace('\'', '"'));
-        }
+        writeExport(EXPORT, directory.resolve(SLACK));
         importSlack(distribution, router, backEnd, directory);
         // A later import must keep these changes.
         api.call("PUT /issuers/club/users/U1", backEnd, "{'display_name':'Una Renamed'}");
@@ -87,16 +83,29 @@ final class StoredRoomData {
         api.call(PLAZA + "?thread=2&mentions=guest", ISSUER.valid("host"), "logged");
     }
 
-    /** Imports {@link #SLACK} with the command of this distribution, and returns its output. */
-    static String importSlack(Path distribution, LocalRouter router, String token, Path directory) throws IOException {
+    /** @param files the texts by their paths; single quotes stand for double quotes */
+    static void writeExport(Map<String, String> files, Path folder) throws IOException {
+        for (Map.Entry<String, String> file : files.entrySet()) {
+            Path path = folder.resolve(file.getKey());
+            Files.createDirectories(path.getParent());
+            Files.writeString(path, file.getValue().replace('\'', '"'));
+        }
+    }
+
+    /** Imports {@link #SLACK} with the command of this distribution. */
+    static void importSlack(Path distribution, LocalRouter router, String token, Path directory) throws IOException {
+        importSlack(distribution, router, token, List.of("--issuer=club", directory.resolve(SLACK) + ""));
+    }
+
+    static void importSlack(Path distribution, LocalRouter router, String token, List<String> arguments)
+            throws IOException {
         ProcessBuilder command = new ProcessBuilder(
                         distribution.resolve("bin/peerlink").toString(),
                         "import",
                         "--servers=" + router.clientAddress(),
-                        "--issuer=club",
-                        "--from=slack",
-                        directory.resolve(SLACK).toString())
+                        "--from=slack")
                 .redirectErrorStream(true);
+        command.command().addAll(arguments);
         command.environment().put("PEERLINK_TOKEN", token);
         Process process = command.start();
         CompletableFuture.delayedExecutor(PATIENCE.toSeconds(), TimeUnit.SECONDS)
@@ -105,6 +114,5 @@ final class StoredRoomData {
         if (process.onExit().join().exitValue() != 0) {
             throw new IOException("cannot import: " + output);
         }
-        return output;
     }
 }
