@@ -5,5 +5,5 @@ export default [
   js.configs.recommended,
   { rules: { eqeqeq: "error", "no-var": "error", "prefer-const": "error" }, languageOptions: { globals: globals.node } },
   // Browser tests contain functions that run in the page.
-  { files: ["app/**", "browser/**"], languageOptions: { globals: globals.browser } },
+  { files: ["app/**", "browser/**", "compatibility/app-storage.js"], languageOptions: { globals: globals.browser } },
 ];

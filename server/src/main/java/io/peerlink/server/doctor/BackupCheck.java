@@ -49,6 +49,6 @@ final class BackupCheck {
             findings.add(
                     new Finding(Level.WARN, WHAT, String.valueOf(e.getMessage()), "the router can take no backup"));
         }
-        return findings;
+        return List.copyOf(findings);
     }
 }

@@ -95,9 +95,7 @@ final class ImportSite implements AutoCloseable {
     List<JsonObject> export(FollowStore store) {
         List<JsonObject> lines = new ArrayList<>();
         Duration byDefault = backEnd.retention().join().byDefault();
-        backEnd.catchUp(
-                        store,
-                        new IssuerExport(backEnd, exportClock, "api", byDefault, false, lines::add, notes::add))
+        backEnd.catchUp(store, new IssuerExport(backEnd, exportClock, "api", byDefault, false, lines::add, notes::add))
                 .ended()
                 .join();
         return lines;

@@ -61,7 +61,9 @@ final class StoredCommunityData {
         String backEnd = api.register("clerk");
         admin.grantBackEnd("clerk", Optional.of(ISSUER));
         StoredRoomData.writeExport(EXPORT, directory.resolve(SLACK));
-        importSlack(distribution, router, backEnd, directory);
+        String export = directory.resolve(SLACK).toString();
+        StoredRoomData.importSlack(
+                distribution, router, backEnd, List.of("--issuer=" + ISSUER, "--subject=email", "--admins", export));
 
         ben = signIn("ben", keepLink("used-link", link("ben")), "laptop");
         cat = signIn("cat", link("cat").secret(), "desktop");
@@ -89,15 +91,6 @@ final class StoredCommunityData {
     void writeAfterCheckpoint() {
         signIn("ben-phone", api.kept("late-link"), "phone");
         api.call("POST " + SQUARE + "/messages?thread=3", cat, "logged reply");
-    }
-
-    /** Imports {@link #SLACK} as {@code docs/community.md} does. */
-    static void importSlack(Path distribution, LocalRouter router, String token, Path directory) throws IOException {
-        StoredRoomData.importSlack(
-                distribution,
-                router,
-                token,
-                List.of("--issuer=" + ISSUER, "--subject=email", "--admins", directory.resolve(SLACK) + ""));
     }
 
     /** Opens the router's chat app in Chromium. The command is {@code save} or {@code open}. */
