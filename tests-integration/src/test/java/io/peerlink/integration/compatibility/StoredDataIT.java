@@ -70,9 +70,10 @@ final class StoredDataIT {
         return List.of(all.get(0), all.get(all.size() - 1));
     }
 
+    /** Both have been recorded since release 0.8.0. */
     static List<Path> archivesWithACommunity() throws IOException {
         return archives().stream()
-                .filter(archive -> archive.getParent().getFileName().toString().compareTo("0.8.0") >= 0)
+                .filter(archive -> Files.exists(archive.resolveSibling(Baseline.UNRAISED_DATA)))
                 .toList();
     }
 
