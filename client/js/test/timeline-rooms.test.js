@@ -195,3 +195,21 @@ for (const seed of [1, 2, 3]) {
     assert.deepEqual(gaps, []);
   });
 }
+
+test("a thread stays reachable after the retention has deleted its root", async (t) => {
+  const room = await FakeRoom.open(t);
+  room.append(2);
+  room.append(1, { thread: 1 });
+  const earlier = await opened(room, { thread: "none" });
+  const shown = ({ items }) => items.map(({ sequence, text, placeholder, replies }) => ({ sequence, text, placeholder, replies }));
+
+  room.trimmed = 2;
+  await earlier.refresh();
+  assert.deepEqual(shown(earlier), [{ sequence: 1, text: "", placeholder: true, replies: 1 }]);
+
+  room.append(1, { thread: 1 });
+  await earlier.refresh();
+  for (const timeline of [earlier, await opened(room, { thread: "none" })]) {
+    assert.deepEqual(shown(timeline), [{ sequence: 1, text: "", placeholder: true, replies: 2 }]);
+  }
+});

@@ -21,6 +21,7 @@ export class HistoryReader {
   #name;
   #window;
   #isApart;
+  #repliesCountedUpTo = 0;
 
   /**
    * @param {import("../http.js").HttpApi} http
@@ -50,9 +51,15 @@ export class HistoryReader {
         if (await this.#tryJump(this.jump)) return window.hasNewer || (window.lastLive === lastLive && window.thread !== "none");
       }
       const end = window.thread === "none" && !window.hasNewer ? await this.#lastSequence() : 0;
-      if (!this.revision || !(await this.#update(rereadFrom))) {
+      const hasUpdated = Boolean(this.revision) && (await this.#update(rereadFrom));
+      if (!hasUpdated) {
         await this.#reload(window.hasNewer ? window.last + 1 : undefined, window.entries.length + PAGE);
       }
+      // A reply to a placeholder is not among the changes.
+      if (end > this.#repliesCountedUpTo && hasUpdated && window.entries.some(({ json }) => json.placeholder)) {
+        await this.#reload(undefined, window.entries.length);
+      }
+      this.#repliesCountedUpTo = end;
       if (window.entries.length === 0 && (window.hasOlder || window.hasNewer)) await this.newest();
       window.complete(end);
       return true;

@@ -27,6 +27,15 @@ import { WaitingMessages } from "./waiting.js";
 const BODY_BYTES_MAX = 16 << 20;
 
 /**
+ * Replaces a root that the retention has deleted, until a read brings the router's placeholder.
+ * @param {StoredMessage} root
+ * @returns {StoredMessage}
+ */
+function placeholderOf({ id, sender, sent_at, replies, last_reply }) {
+  return { id, sender, sent_at, content_type: "", text: "", retracted: true, placeholder: true, replies, last_reply };
+}
+
+/**
  * A bounded range of a conversation, without gaps. Up to `verified`, it holds what the history returned. Later messages arrived live: they
  * may be outdated, so the next read replaces them. With a thread, it holds only the messages that this selects.
  */
@@ -185,8 +194,11 @@ export class MessageWindow {
 
   /** @param {HistoryPage} page */
   #trim({ trimmed_up_to: upTo = 0 }) {
-    if (this.entries.length > 0 && this.first <= upTo + 1) this.hasOlder = false;
-    this.entries = this.entries.filter(({ sequence }) => sequence > upTo);
+    // Placeholders precede the oldest stored message, and only a page tells whether there are more of them.
+    const hasPlaceholders = this.thread === "none";
+    if (this.entries.length > 0 && this.first <= upTo + 1 && !hasPlaceholders) this.hasOlder = false;
+    const isKept = (/** @type {Entry} */ { sequence, json }) => sequence > upTo || (hasPlaceholders && (json.last_reply ?? 0) > upTo);
+    this.entries = this.entries.filter(isKept).map((entry) => (entry.sequence > upTo || entry.json.placeholder ? entry : entryOf(placeholderOf(entry.json))));
     this.verified = Math.max(this.verified, upTo);
     this.trimmedUpTo = upTo;
   }

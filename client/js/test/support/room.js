@@ -111,6 +111,15 @@ export class FakeRoom {
       else if (thread === "none") skipped++;
       next = sequence;
     }
-    return { messages: found.sort((a, b) => a - b).map((sequence) => this.messages[sequence - 1]), more, next: more && thread ? next : undefined };
+    const placeholders = thread === "none" && !more ? this.#placeholders(Number(query.get("after")), last) : [];
+    const messages = [...placeholders, ...found.sort((a, b) => a - b).map((sequence) => this.messages[sequence - 1])];
+    return { messages, more, next: more && thread ? next : undefined };
+  }
+
+  #placeholders(after, last) {
+    return this.messages
+      .slice(after, Math.min(last, this.trimmed))
+      .filter((root) => root.last_reply > this.trimmed)
+      .map((root) => ({ ...root, text: "", retracted: true, placeholder: true }));
   }
 }
