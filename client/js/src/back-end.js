@@ -36,12 +36,12 @@ export class BackEnd {
   /**
    * Creates a user unless it exists, so that it can receive before its first login. Safe to repeat.
    * @param {string} subject the value of the name claim in the user's JWTs
-   * @param {UserProfile & {suspended?: boolean}} [profile] `suspended` suspends or restores the user; the fields that are omitted keep their values
+   * @param {UserProfile & {suspended?: boolean, role?: "member" | "guest"}} [profile] `suspended` suspends or restores the user; omitted fields keep their values
    * @returns {Promise<{name: string, created: boolean, suspended?: boolean}>} `name` is the user's peer name
    */
-  async putUser(subject, { display_name, description, tags, listed, suspended, ...unknown } = {}) {
+  async putUser(subject, { display_name, description, tags, listed, suspended, role, ...unknown } = {}) {
     reportUnknown("putUser", unknown);
-    return this.#http.request("PUT", this.#user(subject), { json: { display_name, description, tags, listed, suspended } });
+    return this.#http.request("PUT", this.#user(subject), { json: { display_name, description, tags, listed, suspended, role } });
   }
 
   /**

@@ -420,8 +420,8 @@ export class HttpApi {
   }
 
   /**
-   * Lists the groups that every peer can join. A page before the last can be short or empty.
-   * @param {Page} [page] `after` is the previous page's `cursor`
+   * Lists the public groups that this peer has joined or can join. A page before the last can be short or empty.
+   * @param {Page & {order?: "name" | "members"}} [page] `after` is the previous page's `cursor`. "members" lists the largest groups first.
    * @returns {Promise<{groups: GroupInfo[], more: boolean, cursor?: string}>}
    */
   publicGroups(page) {

@@ -104,6 +104,7 @@
  * @property {string[]} tags
  * @property {boolean} listed
  * @property {boolean} suspended
+ * @property {"member" | "guest"} [role]
  * @property {boolean} erased
  */
 

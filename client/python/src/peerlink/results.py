@@ -319,6 +319,7 @@ class IssuerUser(TypedDict):
     tags: list[str]
     listed: bool
     suspended: bool
+    role: NotRequired[Literal["member", "guest"]]
     erased: bool
 
 

@@ -29,7 +29,7 @@ export function CreateChannelDialog({ onClose }) {
     const name = nameFor(title);
     await session.http
       .createGroup(name, { channel: true, title, topic, private: Boolean(isPrivate) })
-      .catch(explaining({ NOT_PERMITTED: "Members cannot create channels here. Ask the person who runs this chat." }));
+      .catch(explaining({ NOT_PERMITTED: "You cannot create channels here. Ask the person who runs this chat." }));
     await session.groupsChanged();
     navigation.go({ room: name });
   });

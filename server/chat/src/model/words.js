@@ -1,5 +1,8 @@
 // Turns errors into sentences that say what to do. They name no component of the system, and no error code.
 
+import { clock } from "../lib/format.js";
+
+const MINUTE_MS = 60_000;
 const ASK = "Ask the person who runs this chat.";
 const OFFLINE = "The chat cannot be reached right now. Check your connection, and try again.";
 
@@ -77,6 +80,10 @@ export function describe(error) {
   if (describeInstead) return describeInstead(error);
   // The page's own `send` and `edit` functions refuse with FAILED, and in their own words.
   if (error instanceof Refusal || error?.code === "FAILED") return String(error.message);
+  if (error?.code === "RATE_LIMITED" && error.retryAfterMs > MINUTE_MS) {
+    // The clock shows whole minutes, and must not name one that is too early.
+    return `You have reached your limit for now. Try again at ${clock(Date.now() + error.retryAfterMs + MINUTE_MS)}.`;
+  }
   return BY_CODE[error?.code] ?? BY_CATEGORY[error?.category] ?? "Something went wrong. Try again.";
 }
 

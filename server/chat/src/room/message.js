@@ -79,7 +79,7 @@ function Row({ message, place, first, quoted, target, editing, blocked, unreadRe
           ? html`<p class="omitted">You blocked this person. <button class="text-button" onClick=${() => setRevealed(true)}>Show the message</button></p>`
           : editing && stored
             ? html`<${MessageEditor} message=${stored} place=${place} />`
-            : html`<div class="body"><div class="said"><${Body} message=${message} /></div><${Status} message=${message} hasTicks=${place.hasTicks} /></div>`}
+            : html`<div class="body"><div class="said"><${Body} message=${message} /></div><${Status} message=${message} place=${place} /></div>`}
         ${stored && Footer && html`<${Footer} message=${stored} />`}
         ${stored && stored.reactions.length > 0 && html`<${Reactions} message=${stored} place=${place} />`}
         ${stored?.replies && place.timeline.thread === "none"
@@ -96,15 +96,15 @@ function Row({ message, place, first, quoted, target, editing, blocked, unreadRe
   `;
 }
 
-/** @param {{message: TimelineItem, hasTicks: boolean}} props */
-function Status({ message, hasTicks }) {
+/** @param {{message: TimelineItem, place: {hasTicks: boolean, isQueue: boolean}}} props */
+function Status({ message, place: { hasTicks, isQueue } }) {
   const { session } = useChat();
   const waiting = message.waitingUntil && html`<span title=${`You are writing quickly. It is sent at ${clock(message.waitingUntil)}.`}>waiting</span>`;
   if (message.pending) {
     return html`<span class="status">${waiting}${message.error && !message.repeats ? tick("failed", "alert", "Not sent") : tick("sending", "clock", "Sending")}</span>`;
   }
   const { stream, editedAt, changing, sender, states, retracted } = message;
-  const mark = changing ? tick("sending", "clock", "Sending the change") : hasTicks && sender === session.name && !retracted && !message.imported && ticks(states);
+  const mark = changing ? tick("sending", "clock", "Sending the change") : hasTicks && sender === session.name && !retracted && !message.imported && ticks(states, isQueue);
   if (!(stream || editedAt || mark)) return null;
   return html`
     <span class="status">

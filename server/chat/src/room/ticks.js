@@ -12,10 +12,12 @@ export function tick(state, icon, label) {
 
 /**
  * Shows the state that all recipients have reached, apart from those who left. A channel has no recipients, and shows nothing.
+ * An expired job is lost, but an expired message stays unread in the history.
  * @param {import("peerlink").StateCounts} [states]
+ * @param {boolean} [isJob]
  */
-export function ticks({ SENT, DELIVERED, READ, FAILED, EXPIRED, CANCELLED } = {}) {
-  if ((FAILED || EXPIRED) && !(SENT || DELIVERED || READ)) return tick("failed", "alert", "Not delivered");
+export function ticks({ SENT, DELIVERED, READ, FAILED, EXPIRED, CANCELLED } = {}, isJob = false) {
+  if ((FAILED || (EXPIRED && isJob)) && !(SENT || DELIVERED || READ)) return tick("failed", "alert", "Not delivered");
   if (CANCELLED) return tick("cancelled", "cancel", "Cancelled");
   if (SENT || !(DELIVERED || READ)) return tick("sent", "check", "Sent");
   return DELIVERED ? tick("delivered", "checks", "Delivered") : tick("read", "checks", "Read");

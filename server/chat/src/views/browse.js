@@ -24,7 +24,7 @@ export async function publicChannels(http) {
   /** @type {GroupInfo[]} */
   const channels = [];
   for (let pages = 0, after; pages < PAGES_MAX && channels.length < CHANNELS_MAX; pages++) {
-    const page = await http.publicGroups({ after, limit: 500 });
+    const page = await http.publicGroups({ after, limit: 500, order: "members" });
     channels.push(...page.groups);
     if (!(after = page.cursor)) break;
   }
@@ -57,11 +57,13 @@ export function BrowseView() {
       toolbar=${html`<input type="search" aria-label="Filter channels" placeholder="Filter by name or topic" onInput=${(/** @type {Event} */ event) => setFilter(folded(valueOf(event).trim().replace(/^#/, "")))} />`}>
       ${polled(channels, (all) => {
         const matching = all.filter(({ group, title, topic }) => folded(`${title || group} ${topic}`).includes(filter));
+        const isCut = all.length >= CHANNELS_MAX && html`<p class="muted">This list has only the ${counted(all.length, "largest channel")}.</p>`;
         return matching.length === 0
-          ? html`<${Empty} icon="hash" title=${filter ? "No channel matches" : "No channels yet"}><p>You can create one.</p><//>`
+          ? html`<${Empty} icon="hash" title=${filter ? "No channel matches" : "No channels yet"}><p>You can create one.</p>${isCut}<//>`
           : html`
               <ul class="entries boxed" aria-label="Channels to join">${matching.slice(0, SHOWN_MAX).map(entry)}</ul>
               ${matching.length > SHOWN_MAX && html`<p class="muted">Use the filter to find ${counted(matching.length - SHOWN_MAX, "more channel")}.</p>`}
+              ${isCut}
             `;
       })}
     <//>

@@ -7,7 +7,6 @@ import io.peerlink.client.session.Rpc;
 import io.peerlink.protocol.v1.AddMembersRequest;
 import io.peerlink.protocol.v1.EraseUserRequest;
 import io.peerlink.protocol.v1.GetGroupRequest;
-import io.peerlink.protocol.v1.GetUserRequest;
 import io.peerlink.protocol.v1.ImportBlocksRequest;
 import io.peerlink.protocol.v1.ImportMessagesRequest;
 import io.peerlink.protocol.v1.ImportMessagesResponse;
@@ -76,19 +75,7 @@ public final class BackEnd {
 
     /** Describes a user, given its subject or its peer name. Fails with UNKNOWN_NAME if the issuer has no such user. */
     public CompletableFuture<IssuerUser> getUser(String subject) {
-        return queries.call(
-                        Rpc.GET_USER,
-                        GetUserRequest.newBuilder()
-                                .setIssuer(issuer)
-                                .setSubject(subject)
-                                .build())
-                .thenApply(user -> new IssuerUser(
-                        user.getName(),
-                        user.hasProfile()
-                                ? Optional.of(Profile.of(user.getName(), user.getProfile()))
-                                : Optional.empty(),
-                        user.getSuspended(),
-                        user.getErased()));
+        return move().user(subject).thenApply(Move.User::user);
     }
 
     /**
@@ -102,6 +89,11 @@ public final class BackEnd {
     /** Ends a user's suspension, if it has one, and returns its peer name. An unknown user is created. */
     public CompletableFuture<String> restoreUser(String subject) {
         return put(user(subject).setSuspended(false));
+    }
+
+    /** Sets a user's role, and returns its peer name. An unknown user is created. */
+    public CompletableFuture<String> setRole(String subject, UserRole role) {
+        return put(user(subject).setRole(io.peerlink.protocol.v1.UserRole.valueOf("USER_ROLE_" + role.name())));
     }
 
     private CompletableFuture<String> put(PutUserRequest.Builder request) {
@@ -215,8 +207,7 @@ public final class BackEnd {
     public record Retention(Duration byDefault, Duration max) {}
 
     /**
-     * Returns true if anybody can register a name and then join the issuer's public groups, because registration is open and the issuer is not
-     * isolated. Routers before version 0.8.0 report false.
+     * Returns true if anybody can register a name and then join the issuer's public groups. Only routers of version 0.8.0 report that.
      */
     public CompletableFuture<Boolean> isOpenToStrangers() {
         return queries.call(
@@ -372,6 +363,11 @@ public final class BackEnd {
                     return CompletableFuture.supplyAsync(progress::getIndex, later)
                             .thenCompose(this::backUp);
                 });
+    }
+
+    /** Returns the calls that a move to another cluster needs. */
+    public Move move() {
+        return new Move(issuer, queries);
     }
 
     /** Returns the feed of the issuer's changed groups, on which {@link #follow} is built. */

@@ -44,7 +44,7 @@ public final class Formats {
     /** The format of version 0.8. It adds followed threads, topics and sign-ins, records the configured retentions, erases dropped mentions, and gives places in a room for two. */
     public static final int VERSION_0_8 = 19;
 
-    /** The format of version 0.9. */
+    /** The format of version 0.9. It adds guests, daily limits, secrets for names, any number of followers, and the index of groups by size. */
     public static final int VERSION_0_9 = 20;
 
     /** The highest log format that this version reads and writes. */
@@ -127,6 +127,13 @@ public final class Formats {
     }
 
     public static int of(BackEndCommand command) {
+        if (command.hasImportRestrictions()
+                || command.hasImportNameSecrets()
+                || command.getPutUser().hasRole()
+                || command.getPutUser().getHidePresence()
+                || command.getAddMembers().hasVisibleAfter()) {
+            return VERSION_0_9;
+        }
         if (command.getPutGroup().getPairUsersCount() > 0
                 || !command.getPutGroup().getGroup().getTopic().isEmpty()) {
             return VERSION_0_8;

@@ -1,9 +1,11 @@
 package io.peerlink.statemachine;
 
+import com.google.protobuf.ByteString;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.function.Predicate;
 
 /** Read access to the settings of groups, under the rules of {@link StateView}. */
@@ -11,8 +13,32 @@ public interface GroupView {
     /** Returns empty unless the name belongs to a group. */
     Optional<Group> group(String viewer, String name);
 
-    /** Returns the public groups by name, without those that isolation hides. The scan is bounded, so a page can be short before the end. */
+    /** Returns the public groups by name, without those that the viewer cannot join uninvited. The scan is bounded, so a page can be short before the end. */
     GroupPage publicGroups(String viewer, Set<String> isolated, String afterGroup, int groupsMax);
+
+    /**
+     * Like {@link #publicGroups}, with the most members first.
+     *
+     * @param after {@link LargestPage#next} of the previous page; empty for the first page
+     * @return empty until the migration to log format 20 has indexed the groups
+     */
+    Optional<LargestPage> largestPublicGroups(String viewer, Set<String> isolated, ByteString after, int groupsMax);
+
+    /** @param next empty on the last page */
+    record LargestPage(List<Group> groups, ByteString next) {}
+
+    /**
+     * Returns what a group withholds from its present and former members.
+     *
+     * @param afterPeer the last member of the previous page; empty for the first page, which alone has the former readers
+     */
+    Restrictions restrictions(String group, String afterPeer, int membersMax);
+
+    /**
+     * @param sharedAfter a shared history starts after this sequence
+     * @param visibleAfter for each member, the sequence after which it can read
+     */
+    record Restrictions(long sharedAfter, SortedMap<String, Long> visibleAfter, List<String> formerReaders) {}
 
     /**
      * Returns managed groups in the order of their issuers and names.

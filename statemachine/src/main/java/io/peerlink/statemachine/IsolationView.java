@@ -1,6 +1,6 @@
 package io.peerlink.statemachine;
 
-/** What the boundaries around isolated JWT issuers hide from a peer, under the rules of {@link StateView}. */
+/** What the boundaries around isolated JWT issuers and around guests hide from a peer, under the rules of {@link StateView}. */
 public interface IsolationView {
     /** Returns true if the viewer must not see the peer's presence, profile or keys. */
     boolean hidesPeer(String peer, String viewer);

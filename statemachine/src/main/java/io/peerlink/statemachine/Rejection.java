@@ -236,7 +236,19 @@ public enum Rejection {
     NOT_A_SIGN_IN(137),
     UNKNOWN_SIGN_IN(138),
     /** The cluster has its maximum of links that create new users. */
-    TOO_MANY_LINKS(139);
+    TOO_MANY_LINKS(139),
+    /** The caller has used up the bytes that its issuer allows per day. */
+    BYTES_USED(140),
+    /** The caller has used up the rooms that its issuer allows per day. */
+    ROOMS_USED(141),
+    /** A guest creates no group or queue. */
+    GUEST_CANNOT_CREATE(142),
+    /** The caller is not a user of the issuer that manages the public group. */
+    OUTSIDER_NOT_INVITED(143),
+    /** An issuer's user joins a queue only by invitation. */
+    USER_NOT_INVITED(144),
+    /** An issuer has its maximum of secrets for names. */
+    TOO_MANY_NAME_SECRETS(145);
 
     private final int number;
 

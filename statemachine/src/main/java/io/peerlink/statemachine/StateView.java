@@ -206,12 +206,14 @@ public interface StateView {
 
     FeedView feed();
 
+    UserView users();
+
     /** @param isolated the issuers with a boundary around their users */
     IsolationView isolation(Set<String> isolated);
 
     /**
      * Returns a view for one query of a peer. Its {@link #inboxState}, {@link #members} and {@link QueueView#summary} find no name across
-     * the boundary of an isolated issuer.
+     * the boundary of an isolated issuer or of a guest.
      */
     StateView seenBy(String viewer, Set<String> isolated);
 

@@ -9,6 +9,7 @@ import io.peerlink.log.v1.GrantBackEnd;
 import io.peerlink.log.v1.JwtGrant;
 import io.peerlink.log.v1.OpenSession;
 import io.peerlink.log.v1.RegisterPeer;
+import io.peerlink.state.v1.UserRole;
 import java.util.List;
 
 /** Builds the commands of JWT issuers and their back ends. A back end is a session with incarnation 1. */
@@ -40,6 +41,12 @@ final class BackEndCommands {
         return Command.newBuilder()
                 .setAssignPeer(AssignPeer.newBuilder().setPeer(peer).setIssuer(issuer))
                 .build();
+    }
+
+    static Command setRole(String backEnd, String issuer, String user, UserRole role) {
+        Command.Builder command = suspend(backEnd, issuer, user, false).toBuilder();
+        command.getBackEndCommandBuilder().getPutUserBuilder().clearSuspended().setRole(role);
+        return command.build();
     }
 
     static Command suspend(String backEnd, String issuer, String user, boolean suspended) {

@@ -15,6 +15,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -156,18 +157,73 @@ final class FollowedThreadTest {
         assertThat(scenario.tablesWith("bob")).doesNotContainAnyElementsOf(TABLES);
     }
 
-    @Test
-    void threadKeepsItsAuthorAndItsMostRecentlyActiveFollowers() {
+    /** Lets the peers n0, n1 and so on reply to the first message of the channel. */
+    private void crowdReplies(int peers) {
         String[] names =
-                IntStream.range(0, 100).mapToObj(number -> "n" + number).toArray(String[]::new);
+                IntStream.range(0, peers).mapToObj(number -> "n" + number).toArray(String[]::new);
         scenario.peers(names);
         scenario.apply(Stream.of(names)
                 .map(name -> scenario.next(name, Commands.joinGroup(HALL), reply(HALL, 1)))
                 .toArray(Command[]::new));
+    }
 
-        assertThat(threads("alice")).containsExactly("hall/1 100 100");
-        assertThat(threads("n0")).isEmpty();
-        assertThat(threads("n1")).containsExactly("hall/1 98 0");
+    @Test
+    void mentionStaysUnreadHoweverManyOthersReply() {
+        scenario.execute("alice", reply(HALL, 1, "bob"));
+        crowdReplies(130);
+
+        assertThat(threads("bob")).containsExactly("hall/1 131 1");
+        assertThat(threads("n0")).containsExactly("hall/1 129 0");
+        scenario.execute("bob", Commands.markThread(HALL, 1, 0));
+        assertThat(threads("bob")).containsExactly("hall/1 0 0");
+    }
+
+    @Test
+    void earlierFollowersHearOfTheNextReplyUnlessTheyHaveLeft() {
+        crowdReplies(160);
+        IntStream.range(0, 160).forEach(peer -> scenario.execute("n" + peer, Commands.markRead(HALL, 0)));
+        scenario.apply(ChatCommands.follow("n1", HALL, 1, false));
+        scenario.execute("n2", Commands.leaveGroup(HALL));
+
+        scenario.execute("bob", reply(HALL, 1));
+        // The mention arrives before a tick has reached this follower.
+        scenario.execute("bob", reply(HALL, 1, "n3"));
+        scenario.drain();
+
+        assertThat(threads("n1")).isEmpty();
+        assertThat(threads("n3")).containsExactly("hall/1 2 1");
+        assertThat(IntStream.range(4, 160).mapToObj(peer -> threads("n" + peer)))
+                .containsOnly(List.of("hall/1 2 0"));
+        assertThat(scenario.rows()).containsEntry(ColumnFamily.UNREAD_THREADS, 159);
+
+        scenario.tickAfter(2 * RoomCommands.TTL_MS);
+        scenario.tickAfter(2 * Scenario.RETENTION_MS);
+        scenario.drain();
+        assertThat(scenario.rows()).containsEntry(ColumnFamily.EARLIER_FOLLOWERS, 0);
+        assertThat(TABLES).allSatisfy(table -> assertThat(scenario.rows()).containsEntry(table, 0));
+    }
+
+    @Test
+    @Tag("extended")
+    void pageEndsEarlyInsteadOfOmittingAPlaceholder() {
+        scenario.execute("bob", reply(TEAM, 1));
+        for (int batch = 0; batch < 50; batch++) {
+            long last = 2 + 200L * batch;
+            scenario.execute(
+                    "alice",
+                    Commands.joined(Collections.nCopies(100, post(TEAM))).orElseThrow());
+            scenario.execute(
+                    "bob",
+                    IntStream.rangeClosed(1, 100)
+                            .mapToObj(root -> reply(TEAM, last + root))
+                            .toArray(Request[]::new));
+        }
+        scenario.execute("carol", Commands.joinGroup(TEAM));
+        scenario.execute("bob", reply(TEAM, 1));
+
+        assertThat(RoomCommands.page(scenario, "carol", TEAM, Filter.WITHOUT_REPLIES))
+                .extracting("messages", "more", "next")
+                .containsExactly(List.of(), true, 3L);
     }
 
     @Test

@@ -154,7 +154,9 @@ final class InteractionFixture {
                         Commands.createGroup("team"),
                         Commands.createGroup("plan"),
                         RoomCommands.createChannel("hall"),
-                        QueueCommands.create("jobs", 3, FOREVER_MS, 0)),
+                        QueueCommands.create("jobs", 3, FOREVER_MS, 0),
+                        Commands.invite("jobs", "alice"),
+                        Commands.invite("jobs", "bob")),
                 inGroups("alice", Commands::joinGroup),
                 scenario.next(
                         "bob", Commands.joinGroup("team"), Commands.joinGroup("jobs"), Commands.joinGroup("hall")),

@@ -135,7 +135,7 @@ final class RoomRightsTest {
 
     @Test
     void ownerOfAQueueGainsNothing() {
-        scenario.execute("ann", QueueCommands.create("jobs", 3, 1_000, 0));
+        scenario.execute("ann", QueueCommands.create("jobs", 3, 1_000, 0), Commands.invite("jobs", "bob"));
         scenario.execute("bob", Commands.joinGroup("jobs"), RoomCommands.post("jobs"));
 
         assertThat(run("ann", Commands.remove("jobs", "bob", false))).isEqualTo(refused(Rejection.BEYOND_ROOM_RIGHTS));

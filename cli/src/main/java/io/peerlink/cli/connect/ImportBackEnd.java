@@ -10,7 +10,7 @@ import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;
 
-/** The back end through which an operator imports. Its key is on the operator's machine. */
+/** The back end through which an operator imports and exports. Its key is on the operator's machine. */
 public final class ImportBackEnd {
     private static final String SUFFIX = "-import";
     private static final int NAME_LENGTH_MAX = 64;

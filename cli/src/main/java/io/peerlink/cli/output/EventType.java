@@ -55,6 +55,7 @@ public enum EventType {
     UNSUSPENDED("unsuspended", "Unsuspended"),
     DELETED("deleted", "Deleted"),
     MADE_READER("made_reader", "Made reader"),
+    MADE_GUEST("made_guest", "Made guest"),
     MADE_MEMBER("made_member", "Made member"),
     MADE_ADMIN("made_admin", "Made admin"),
     MADE_OWNER("made_owner", "Made owner"),

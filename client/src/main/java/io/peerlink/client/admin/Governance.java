@@ -8,6 +8,7 @@ import io.peerlink.client.MessageId;
 import io.peerlink.client.MessageStatus;
 import io.peerlink.client.Page;
 import io.peerlink.client.PutGroupResult;
+import io.peerlink.client.UserRole;
 import io.peerlink.client.session.GroupMapper;
 import io.peerlink.client.session.ViewMapper;
 import io.peerlink.protocol.v1.ChangeGroup;
@@ -70,6 +71,11 @@ public final class Governance {
     /** Ends a user's suspension, if it has one, and returns its peer name. An unknown user is created. */
     public String restoreUser(String issuer, String subject) {
         return put(user(issuer, subject).setSuspended(false));
+    }
+
+    /** Sets a user's role by its subject or peer name, and returns its peer name. An unknown user is created. */
+    public String setUserRole(String issuer, String subject, UserRole role) {
+        return put(user(issuer, subject).setRole(io.peerlink.protocol.v1.UserRole.valueOf("USER_ROLE_" + role.name())));
     }
 
     private String put(PutUserRequest.Builder request) {

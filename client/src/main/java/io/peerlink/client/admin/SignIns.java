@@ -3,22 +3,23 @@ package io.peerlink.client.admin;
 import io.peerlink.client.ErrorCode;
 import io.peerlink.client.Page;
 import io.peerlink.client.PeerLinkException;
-import io.peerlink.client.identity.JwtNames;
 import io.peerlink.protocol.v1.CreateSignInLinksRequest;
 import io.peerlink.protocol.v1.EndPeerSignInsRequest;
 import io.peerlink.protocol.v1.EndSignInsRequest;
+import io.peerlink.protocol.v1.FindUsersRequest;
 import io.peerlink.protocol.v1.ListPeerSignInsRequest;
 import io.peerlink.protocol.v1.ListSignInLinksRequest;
 import io.peerlink.protocol.v1.ListSignInMethodsRequest;
 import io.peerlink.protocol.v1.ListSignInMethodsResponse;
 import io.peerlink.protocol.v1.RevokeSignInLinksRequest;
 import io.peerlink.protocol.v1.SignInLinkPage;
-import io.peerlink.text.EmailAddresses;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
+import java.util.stream.Gatherers;
 
 /**
  * An operator's calls for the sign-in links and the sign-ins of an issuer's users. Obtain an instance from {@link ClusterAdmin#signIns}, whose
@@ -31,6 +32,7 @@ public final class SignIns {
     /** The most subjects in one call. */
     public static final int LINKS_PER_CALL_MAX = 500;
 
+    private static final int SUBJECTS_PER_CALL = 1_000;
     private static final Pattern SIGN_IN_ID = Pattern.compile("[0-9a-f]{16}");
 
     private final ClusterAdmin admin;
@@ -202,17 +204,9 @@ public final class SignIns {
      *
      * @param subject the value of the user's name claim, or its peer name. The case of an email address does not matter, unless the user was
      *     created with capitals before the issuer had the block {@code sign-in}.
-     * @throws IllegalArgumentException if the subject is empty or longer than 255 characters
      */
     public String peerName(String issuer, String subject) {
-        return Stream.of(
-                        JwtNames.of(issuer, subject),
-                        JwtNames.derived(
-                                issuer,
-                                EmailAddresses.isAddress(subject) ? EmailAddresses.lowerAscii(subject) : subject))
-                .distinct()
-                .filter(name -> isUser(issuer, name))
-                .findFirst()
+        return Optional.ofNullable(peerNames(issuer, List.of(subject)).get(subject))
                 .orElseThrow(() -> new PeerLinkException(
                         ErrorCode.UNKNOWN_NAME,
                         "issuer " + issuer + " has no user \"" + subject + "\"",
@@ -220,9 +214,22 @@ public final class SignIns {
                         false));
     }
 
-    private boolean isUser(String issuer, String name) {
-        // A name sorts before all others that start with it.
-        return admin.inspection().peers(name, "", 1).items().stream()
-                .anyMatch(first -> first.name().equals(name) && first.issuer().equals(Optional.of(issuer)));
+    /** Like {@link #peerName}, for any number of subjects. The result omits those that name no user. */
+    public Map<String, String> peerNames(String issuer, List<String> subjects) {
+        Map<String, String> names = new HashMap<>();
+        subjects.stream().gather(Gatherers.windowFixed(SUBJECTS_PER_CALL)).forEach(part -> {
+            FindUsersRequest request = FindUsersRequest.newBuilder()
+                    .setIssuer(issuer)
+                    .addAllSubjects(part)
+                    .build();
+            List<String> found =
+                    admin.readSignIns(router -> router.findUsers(request)).getNamesList();
+            for (int i = 0; i < part.size(); i++) {
+                if (!found.get(i).isEmpty()) {
+                    names.put(part.get(i), found.get(i));
+                }
+            }
+        });
+        return names;
     }
 }

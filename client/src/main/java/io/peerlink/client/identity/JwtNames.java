@@ -2,7 +2,10 @@ package io.peerlink.client.identity;
 
 import io.peerlink.text.IssuerNames;
 
-/** Computes the peer name of a JWT issuer's user, to connect as that user or to send to it. */
+/**
+ * Computes the peer name of a JWT issuer's user, to connect as that user or to send to it. It cannot compute the derived names of an issuer with
+ * {@code sign-in}, which depend on a secret of the routers.
+ */
 public final class JwtNames {
     private JwtNames() {}
 

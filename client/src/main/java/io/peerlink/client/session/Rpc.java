@@ -89,6 +89,16 @@ public final class Rpc<Q, R> {
             change(BackEndsGrpc.getPutImportMarksMethod());
     public static final Rpc<GetImportMarksRequest, GetImportMarksResponse> GET_IMPORT_MARKS =
             read(BackEndsGrpc.getGetImportMarksMethod());
+    public static final Rpc<ListUsersRequest, ListUsersResponse> LIST_USERS =
+            read(BackEndsGrpc.getListUsersMethod());
+    public static final Rpc<ListRestrictionsRequest, ListRestrictionsResponse> LIST_RESTRICTIONS =
+            read(BackEndsGrpc.getListRestrictionsMethod());
+    public static final Rpc<ImportRestrictionsRequest, ImportRestrictionsResponse> IMPORT_RESTRICTIONS =
+            change(BackEndsGrpc.getImportRestrictionsMethod());
+    public static final Rpc<GetNameSecretsRequest, NameSecrets> GET_NAME_SECRETS =
+            read(BackEndsGrpc.getGetNameSecretsMethod());
+    public static final Rpc<NameSecrets, ImportNameSecretsResponse> IMPORT_NAME_SECRETS =
+            change(BackEndsGrpc.getImportNameSecretsMethod());
     public static final Rpc<MessageSelection, GetStatusResponse> CANCEL_MESSAGE =
             change(OutboxGrpc.getCancelMessageMethod());
     public static final Rpc<MessageSelection, GetStatusResponse> RETRACT_MESSAGE =

@@ -69,14 +69,23 @@ public record Issuer(
      */
     public record UserRules(
             int sendsPerMinute,
+            DailyQuota quota,
             boolean isolated,
             boolean fixedProfiles,
             boolean emojiReactions,
             boolean joinsPublicGroups,
             boolean managesRooms,
             ChangeRules changes) {
-        public static final UserRules NONE = new UserRules(0, false, false, false, false, false, ChangeRules.NONE);
+        public static final UserRules NONE =
+                new UserRules(0, new DailyQuota(0, 0), false, false, false, false, false, ChangeRules.NONE);
     }
+
+    /**
+     * What one user may add per day. 0 means no limit.
+     *
+     * @param roomsPerDay counts groups, channels and queues
+     */
+    public record DailyQuota(long bytesPerDay, int roomsPerDay) {}
 
     /**
      * The restrictions on how users change stored messages.

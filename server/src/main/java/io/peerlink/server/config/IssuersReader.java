@@ -40,6 +40,8 @@ final class IssuersReader {
             "scopes",
             "direct-messages",
             "sends-per-minute",
+            "bytes-per-day",
+            "rooms-per-day",
             "profiles",
             "reactions",
             "edit-window",
@@ -48,7 +50,12 @@ final class IssuersReader {
             "manage-rooms",
             "isolated",
             "sign-in");
-    private static final int SENDS_PER_MINUTE_MAX = 1_000_000;
+    private static final int COUNT_MAX = 1_000_000;
+    private static final long BYTES_PER_DAY_MIN = 1_000_000;
+    // The defaults of a community. They keep one user from exhausting what all share.
+    private static final int SENDS_PER_MINUTE = 120;
+    private static final long BYTES_PER_DAY = 250_000_000;
+    private static final int ROOMS_PER_DAY = 20;
     /** The leader writes the list into every log entry. */
     private static final int REACTIONS_MAX = 50;
 
@@ -106,7 +113,8 @@ final class IssuersReader {
         boolean listsReactions =
                 entry.hasPath("reactions") && entry.getValue("reactions").valueType() == ConfigValueType.LIST;
         Issuer.UserRules rules = new Issuer.UserRules(
-                sendsPerMinute(),
+                count("sends-per-minute", SENDS_PER_MINUTE),
+                new Issuer.DailyQuota(bytesPerDay(), count("rooms-per-day", ROOMS_PER_DAY)),
                 flag("isolated"),
                 isRestricted("profiles", "user", "back-end"),
                 !listsReactions && isRestricted("reactions", "any", "emoji"),
@@ -184,13 +192,27 @@ final class IssuersReader {
         };
     }
 
-    private int sendsPerMinute() {
-        long sends = entry.hasPath("sends-per-minute") ? StrictValues.wholeNumber(entry, "sends-per-minute") : 0;
-        if (sends < 0 || sends > SENDS_PER_MINUTE_MAX) {
-            problem("sends-per-minute " + sends + " must be from 0 to " + SENDS_PER_MINUTE_MAX
-                    + "; 0 disables the limit");
+    /** Reads a limit that only a community has by default. */
+    private int count(String key, int inCommunity) {
+        if (!entry.hasPath(key)) {
+            return entry.hasPath("sign-in") ? inCommunity : 0;
         }
-        return (int) sends;
+        long count = StrictValues.wholeNumber(entry, key);
+        if (count < 0 || count > COUNT_MAX) {
+            problem(key + " " + count + " must be from 0 to " + COUNT_MAX + "; 0 disables the limit");
+        }
+        return (int) count;
+    }
+
+    private long bytesPerDay() {
+        if (!entry.hasPath("bytes-per-day")) {
+            return entry.hasPath("sign-in") ? BYTES_PER_DAY : 0;
+        }
+        long bytes = StrictValues.bytes(entry, "bytes-per-day");
+        if (bytes != 0 && bytes < BYTES_PER_DAY_MIN) {
+            problem("bytes-per-day " + bytes + " must be at least 1 MB, such as 250MB; 0 disables the limit");
+        }
+        return bytes;
     }
 
     private String reservedPrefix(List<Issuer> earlier) {

@@ -95,6 +95,10 @@ final class PolicyDigest {
                             rules.isolated(),
                             rules.fixedProfiles(),
                             rules.emojiReactions()));
+                    if (!rules.quota().equals(Issuer.UserRules.NONE.quota())) {
+                        values.add(List.of(
+                                rules.quota().bytesPerDay(), rules.quota().roomsPerDay()));
+                    }
                     if (rules.joinsPublicGroups()) {
                         values.add("join-public-groups");
                     }

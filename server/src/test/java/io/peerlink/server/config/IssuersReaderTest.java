@@ -158,6 +158,27 @@ final class IssuersReaderTest {
     }
 
     @Test
+    void onlyACommunityLimitsItsUsersByDefault() {
+        List<String> problems = new ArrayList<>();
+        List<Issuer> issuers = signInIssuers("""
+                { name = club, sign-in {} }
+                { name = choir, sign-in {}, sends-per-minute = 0, bytes-per-day = 1GB, rooms-per-day = 0 }
+                { name = shop, iss = shop, audience = a, algorithms = [HS256], secret-file = secret }
+                """, problems);
+
+        assertThat(problems).isEmpty();
+        assertThat(issuers)
+                .extracting(issuer -> issuer.rules().sendsPerMinute())
+                .containsExactly(120, 0, 0);
+        assertThat(issuers)
+                .extracting(issuer -> issuer.rules().quota())
+                .containsExactly(
+                        new Issuer.DailyQuota(250_000_000, 20),
+                        new Issuer.DailyQuota(1_000_000_000, 0),
+                        new Issuer.DailyQuota(0, 0));
+    }
+
+    @Test
     void onlyTheAsciiLettersOfAnAddressLoseTheirCase() {
         Issuer issuer =
                 signInIssuers("{ name = club, sign-in {} }", new ArrayList<>()).get(0);
@@ -179,6 +200,7 @@ final class IssuersReaderTest {
             iss = "https://id.invalid", sign-in { client-id = a, admit = ["a.com, b.com"] } | must be one domain
             iss = "https://id.invalid", sign-in { client-id = a, admit = ["@a.com"] }       | without @
             iss = "https://id.invalid", sign-in { client-id = a, admit = [everyone] }       | must be one domain
+            sign-in {}, bytes-per-day = 250                                   | must be at least 1 MB
             sign-in = true                                                    | sign-in
             """)
     void aWrongSignInBlockIsNamed(String settings, String problem) {

@@ -22,6 +22,8 @@ import io.peerlink.statemachine.apply.retention.TrimApplier;
 import io.peerlink.statemachine.apply.withdraw.ErasureApplier;
 import io.peerlink.statemachine.apply.withdraw.WithdrawApplier;
 import io.peerlink.statemachine.state.EntryState;
+import io.peerlink.statemachine.state.LargestGroups;
+import io.peerlink.statemachine.state.NameSecrets;
 import io.peerlink.statemachine.state.Purges;
 import io.peerlink.statemachine.state.RecordedRetentions;
 import java.util.function.Supplier;
@@ -74,6 +76,16 @@ public final class CommandApplier {
         }
         if (formatBefore < Formats.VERSION_0_5 && state.entry().reached(Formats.VERSION_0_5)) {
             new TextMigration(state).start();
+        }
+        if (formatBefore < Formats.VERSION_0_9 && state.entry().reached(Formats.VERSION_0_9)) {
+            LargestGroups.indexAfter(state, "");
+        }
+    }
+
+    /** Stores the secrets that the entry offers to issuers without one. */
+    public void adoptNameSecrets() {
+        if (state.entry().reached(Formats.VERSION_0_9)) {
+            state.entry().issuers().forEach(rules -> NameSecrets.adopt(state.transaction(), rules));
         }
     }
 

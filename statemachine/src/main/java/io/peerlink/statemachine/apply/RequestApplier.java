@@ -19,6 +19,7 @@ import io.peerlink.statemachine.apply.peer.ProfileApplier;
 import io.peerlink.statemachine.apply.peer.PublishKeysApplier;
 import io.peerlink.statemachine.apply.peer.SetBlockedApplier;
 import io.peerlink.statemachine.state.EntryState;
+import io.peerlink.statemachine.state.UserRules;
 import java.util.List;
 import java.util.function.Supplier;
 
@@ -115,9 +116,9 @@ final class RequestApplier {
     }
 
     private RequestResult send(String peer, Request request, int from, int count) {
-        if (state.userRules().allowance(peer) == 0) {
-            return new RequestResult.Refused(
-                    Rejection.ALLOWANCE_USED, state.userRules().waitMs(peer));
+        UserRules.Wait wait = state.userRules().waitToStore(peer);
+        if (wait != null) {
+            return new RequestResult.Refused(wait.rejection(), wait.ms());
         }
         SendMessage send = request.getSendMessage();
         List<ByteString> bodies = bodies(send, from, isScheduled(request) ? 1 : count);
@@ -125,7 +126,12 @@ final class RequestApplier {
                 ? schedules.add(peer, token, send, bodies.get(0))
                 : sendMessage.apply(peer, send, bodies);
         if (!(result instanceof RequestResult.Refused)) {
-            state.userRules().charge(peer, bodies.size());
+            state.userRules()
+                    .charge(
+                            peer,
+                            bodies.size(),
+                            SendMessageApplier.bytes(bodies)
+                                    + send.getMetadata().size());
         }
         return result;
     }

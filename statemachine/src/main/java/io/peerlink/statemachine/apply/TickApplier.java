@@ -9,6 +9,7 @@ import static io.peerlink.statemachine.Formats.VERSION_0_5;
 import static io.peerlink.statemachine.Formats.VERSION_0_6;
 import static io.peerlink.statemachine.Formats.VERSION_0_7;
 import static io.peerlink.statemachine.Formats.VERSION_0_8;
+import static io.peerlink.statemachine.Formats.VERSION_0_9;
 import static io.peerlink.statemachine.state.DueTask.Type.CHANGE_CLEANUP;
 import static io.peerlink.statemachine.state.DueTask.Type.CHANNEL_DELETION;
 import static io.peerlink.statemachine.state.DueTask.Type.CONFIRMED_INBOX;
@@ -34,9 +35,11 @@ import static io.peerlink.statemachine.state.DueTask.Type.RETENTION;
 import static io.peerlink.statemachine.state.DueTask.Type.REVOCATION;
 import static io.peerlink.statemachine.state.DueTask.Type.SCHEDULE;
 import static io.peerlink.statemachine.state.DueTask.Type.SIGN_IN_LINKS;
+import static io.peerlink.statemachine.state.DueTask.Type.SIZE_INDEXING;
 import static io.peerlink.statemachine.state.DueTask.Type.TEXT_MIGRATION;
 import static io.peerlink.statemachine.state.DueTask.Type.THREAD_CLEANUP;
 import static io.peerlink.statemachine.state.DueTask.Type.THREAD_READING;
+import static io.peerlink.statemachine.state.DueTask.Type.THREAD_REPLIED;
 import static io.peerlink.statemachine.state.DueTask.Type.URGENT_PURGE;
 
 import io.peerlink.log.v1.Tick;
@@ -61,6 +64,7 @@ import io.peerlink.statemachine.apply.withdraw.HistoryDeletion;
 import io.peerlink.statemachine.state.DueTask;
 import io.peerlink.statemachine.state.EntryState;
 import io.peerlink.statemachine.state.FinalStates;
+import io.peerlink.statemachine.state.LargestGroups;
 import io.peerlink.statemachine.state.Purges;
 import io.peerlink.statemachine.state.RestoreHold;
 import io.peerlink.statemachine.state.SessionLedger;
@@ -225,6 +229,7 @@ final class TickApplier {
             boolean from05 = entry.reached(VERSION_0_5);
             boolean from08 = entry.reached(VERSION_0_8);
             Predicate<DueTask> any = due -> budget.take();
+            boolean from09 = entry.reached(VERSION_0_9);
             Predicate<DueTask> most = leaving(rowsMax / 8);
             Consumer<DueTask> purge = due -> Purges.request(state, due.number());
             ErasureApplier erasures = new ErasureApplier(state);
@@ -256,6 +261,18 @@ final class TickApplier {
                             due -> budget.charge(FinalStates.expire(state, due))),
                     new Step(TEXT_MIGRATION, from05, nowMs, most, due -> new TextMigration(state).resume(due, budget)),
                     new Step(THREAD_READING, from08, nowMs, most, due -> new ThreadApplier(state).resume(due, budget)),
+                    new Step(
+                            THREAD_REPLIED,
+                            from09,
+                            nowMs,
+                            most,
+                            due -> new ThreadApplier(state).resumeReplied(due, budget)),
+                    new Step(
+                            SIZE_INDEXING,
+                            from09,
+                            nowMs,
+                            most,
+                            due -> budget.charge(LargestGroups.indexAfter(state, due.peer()))),
                     new Step(FOLLOW_CLEANUP, from08, nowMs, most, new ThreadCleanup(state, budget)::endFollows),
                     new Step(THREAD_CLEANUP, from08, nowMs, most, new ThreadCleanup(state, budget)::deleteThreads),
                     new Step(

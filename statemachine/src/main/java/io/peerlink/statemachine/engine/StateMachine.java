@@ -122,6 +122,7 @@ public final class StateMachine implements AutoCloseable {
         EntryState state = new EntryState(transaction, entry, clockMs, memory);
         CommandApplier applier = new CommandApplier(state);
         applier.migrate(view.clusterFormat());
+        applier.adoptNameSecrets();
         List<Outcome> outcomes = new ArrayList<>(batch.getCommandsCount());
         boolean ticked = false;
         for (Command command : batch.getCommandsList()) {

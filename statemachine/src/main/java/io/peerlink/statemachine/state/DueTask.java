@@ -85,7 +85,11 @@ public record DueTask(Type type, long timeMs, String name, long number, long upT
         /** The threads {@code number} to {@code upTo} of conversation {@code name} are deleted if they have no stored message. */
         THREAD_CLEANUP(28),
         /** The sign-in link {@code number} of user {@code name} expires. The name is "*" for a link that creates new users. */
-        SIGN_IN_LINKS(29);
+        SIGN_IN_LINKS(29),
+        /** Thread {@code number} of conversation {@code name} becomes unread for its earlier followers after {@code peer}. */
+        THREAD_REPLIED(30),
+        /** The public groups after {@code peer} are added to the index by size, which log format 20 introduces. */
+        SIZE_INDEXING(31);
 
         private final byte number;
 

@@ -26,6 +26,14 @@ public final class GroupVisibility {
         return !issuer.isEmpty() && Peers.isBackEndOf(Peers.findOrEmpty(rows, peer), issuer);
     }
 
+    /** Returns true if an issuer manages the group, and the peer is neither its user nor its back end. */
+    public static boolean isOutsider(Rows rows, GroupRecord group, String peer) {
+        String issuer = group.getManagedBy();
+        return !issuer.isEmpty()
+                && !Peers.findOrEmpty(rows, peer).getIssuer().equals(issuer)
+                && !manages(rows, group, peer);
+    }
+
     /** Returns what the peer may do and read in a group: {@link #MANAGER}, its membership, or null. It says nothing about who receives. */
     public static @Nullable MemberRecord rights(Rows rows, String group, String peer) {
         if (Conversations.isDirect(group)) {
@@ -46,9 +54,10 @@ public final class GroupVisibility {
     /** Returns the sequence after which a current member can read every stored message. */
     public static long visibleAfter(Rows rows, String group, MemberRecord member) {
         GroupRecord record = rows.get(Tables.GROUPS, KeyCodec.name(group));
-        return record != null && record.getSharedHistory()
-                ? Math.min(record.getSharedAfter(), member.getAfterSequence())
+        long own = member.hasImportedAfter()
+                ? Math.min(member.getImportedAfter(), member.getAfterSequence())
                 : member.getAfterSequence();
+        return record != null && record.getSharedHistory() ? Math.min(record.getSharedAfter(), own) : own;
     }
 
     /** Returns the last range that the viewer can read and that starts at or before the sequence, or null. It may end before the sequence. */

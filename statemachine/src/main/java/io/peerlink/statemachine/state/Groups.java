@@ -24,6 +24,7 @@ import io.peerlink.statemachine.store.Transaction;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -129,16 +130,36 @@ public final class Groups {
         }
     }
 
-    /** Updates the index of public groups, which exists since log format 16. */
+    /** Updates the indexes of public groups. The one by name exists since log format 16. */
     public void setPublic(String group, boolean isPublic) {
         if (!entry.reached(Formats.VERSION_0_5)) {
             return;
         }
+        boolean hasSizes = entry.reached(Formats.VERSION_0_9);
         if (isPublic) {
             transaction.put(Tables.PUBLIC_GROUPS, KeyCodec.name(group), Empty.getDefaultInstance());
-        } else if (transaction.get(Tables.PUBLIC_GROUPS, KeyCodec.name(group)) != null) {
+            if (hasSizes) {
+                LargestGroups.add(transaction, group, existing(group).getMemberCount());
+            }
+        } else if (isIndexed(group)) {
             transaction.delete(Tables.PUBLIC_GROUPS, KeyCodec.name(group));
+            if (hasSizes) {
+                LargestGroups.remove(transaction, group, existing(group).getMemberCount());
+            }
         }
+    }
+
+    private boolean isIndexed(String group) {
+        return transaction.get(Tables.PUBLIC_GROUPS, KeyCodec.name(group)) != null;
+    }
+
+    /** Call it before the record is stored. */
+    private void countMembers(String group, GroupRecord.Builder record, int by) {
+        if (entry.reached(Formats.VERSION_0_9) && !record.getPrivate() && isIndexed(group)) {
+            LargestGroups.remove(transaction, group, record.getMemberCount());
+            LargestGroups.add(transaction, group, record.getMemberCount() + by);
+        }
+        record.setMemberCount(record.getMemberCount() + by);
     }
 
     /** Returns the group, or an empty record if no group has ever had this name. */
@@ -192,7 +213,8 @@ public final class Groups {
         cache.changed(group, peer, true);
         reportMember(group, peer);
         GroupRecord.Builder record = existing(group);
-        record.setMemberCount(record.getMemberCount() + 1).setOwnerCount(record.getOwnerCount() + owners(member));
+        countMembers(group, record, 1);
+        record.setOwnerCount(record.getOwnerCount() + owners(member));
         Pairs.admit(record, peer);
         changed(group, record.clearImporting());
     }
@@ -215,6 +237,30 @@ public final class Groups {
         GroupRecord.Builder record = existing(group).setImporting(true);
         users.forEach(user -> Pairs.admit(record, user));
         store(group, record);
+    }
+
+    /** Lets a member that has just joined read the imported messages after a sequence. */
+    public void showImported(String group, String peer, long afterSequence) {
+        MemberRecord member = Objects.requireNonNull(member(group, peer));
+        transaction.put(
+                Tables.MEMBERS,
+                KeyCodec.names(group, peer),
+                member.toBuilder().setImportedAfter(afterSequence).build());
+    }
+
+    /** Stops sharing the messages up to a sequence. It never shares more. */
+    public void shareOnlyAfter(String group, long afterSequence) {
+        GroupRecord.Builder record = existing(group);
+        if (record.getSharedHistory() && !record.getChannel() && afterSequence > record.getSharedAfter()) {
+            endSharing(record, messages.of(group).lastSequence());
+            changed(group, record.setSharedAfter(afterSequence));
+        }
+    }
+
+    /** Records whom a retraction concerns: the members that joined up to this sequence could read the shared messages. */
+    private static void endSharing(GroupRecord.Builder record, long lastSequence) {
+        long first = record.hasFormerlyShared() ? record.getFormerlyShared().getFirst() : record.getSharedAfter() + 1;
+        record.getFormerlySharedBuilder().setFirst(first).setLast(lastSequence);
     }
 
     public void setRole(String group, String peer, MemberRecord member, Role role) {
@@ -251,10 +297,7 @@ public final class Groups {
         }
         if (update.hasSharedHistory() && update.getSharedHistory() != record.getSharedHistory()) {
             if (record.getSharedHistory() && entry.reached(Formats.VERSION_0_4)) {
-                long first = record.hasFormerlyShared()
-                        ? record.getFormerlyShared().getFirst()
-                        : record.getSharedAfter() + 1;
-                record.getFormerlySharedBuilder().setFirst(first).setLast(lastSequence);
+                endSharing(record, lastSequence);
             }
             record.setSharedHistory(update.getSharedHistory())
                     .setSharedAfter(update.getSharedHistory() ? lastSequence : 0);
@@ -330,7 +373,8 @@ public final class Groups {
                     couldSend(member));
         }
         GroupRecord.Builder record = existing(group);
-        record.setMemberCount(record.getMemberCount() - 1).setOwnerCount(record.getOwnerCount() - owners(member));
+        countMembers(group, record, -1);
+        record.setOwnerCount(record.getOwnerCount() - owners(member));
         changed(group, record);
     }
 

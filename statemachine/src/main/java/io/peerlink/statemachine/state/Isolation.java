@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 
 /**
  * The boundaries around isolated JWT issuers. Inside one are the issuer's users, and the groups and queues that they or its back end
- * created. The back end reaches both sides. Without an isolated issuer, no method reads a row.
+ * created. The back end reaches both sides. A guest has a boundary of its own, around its rooms and the peers in them.
  */
 public final class Isolation {
     private final Rows rows;
@@ -25,8 +25,17 @@ public final class Isolation {
         this.isolated = isolated;
     }
 
-    /** Returns true if a boundary lies between the two peers. */
-    public boolean separates(String first, String second) {
+    /** Returns true if the viewer must neither see the peer nor write to it. */
+    public boolean hidesPeer(String peer, String viewer) {
+        return separates(peer, viewer) || isUnknownToGuest(peer, viewer);
+    }
+
+    private boolean isUnknownToGuest(String peer, String viewer) {
+        return Guests.isGuest(rows, viewer) && !Guests.knows(rows, viewer, peer);
+    }
+
+    /** Returns true if an issuer's boundary lies between the two peers. */
+    private boolean separates(String first, String second) {
         if (isolated.isEmpty()) {
             return false;
         }
@@ -49,7 +58,7 @@ public final class Isolation {
 
     /** Returns true if the inviter may bring the peer into the group. Only an issuer's back end can do so across its boundary. */
     public boolean permitsInvitation(String group, String inviter, String invitee) {
-        if (separates(inviter, invitee)) {
+        if (hidesPeer(invitee, inviter)) {
             return false;
         }
         return !excludes(group, invitee)
@@ -58,15 +67,16 @@ public final class Isolation {
                         .allMatch(issuer -> Peers.isBackEndOf(Peers.findOrEmpty(rows, inviter), issuer));
     }
 
-    /** Returns true if the peer is on the group's side, or has an invitation that may cross to it. */
+    /** Returns true if the peer is on the group's side, or has an invitation that may cross to it. A guest always needs one. */
     public boolean permitsJoin(String group, String peer) {
-        if (!excludes(group, peer)) {
+        boolean excluded = excludes(group, peer);
+        if (!excluded && !Guests.isGuest(rows, peer)) {
             return true;
         }
         InvitationRecord invitation = rows.get(Tables.INVITATIONS, KeyCodec.names(peer, group));
         return invitation != null
                 && invitation.getGeneration() == Groups.generation(rows, group)
-                && permitsInvitation(group, invitation.getBy(), peer);
+                && (!excluded || permitsInvitation(group, invitation.getBy(), peer));
     }
 
     /** Returns true if the viewer has no rights in the group or queue, and the boundary keeps it from joining. */
@@ -76,12 +86,14 @@ public final class Isolation {
 
     /** Returns true if the name must appear unused to the viewer. A direct conversation from before the boundary keeps a peer known. */
     public boolean hides(String name, String viewer) {
-        NameRecord record = isolated.isEmpty() ? null : rows.get(Tables.NAMES, KeyCodec.name(name));
+        NameRecord record = isolated.isEmpty() && !Guests.isGuest(rows, viewer)
+                ? null
+                : rows.get(Tables.NAMES, KeyCodec.name(name));
         if (record == null) {
             return false;
         }
         return record.getKind() == NameKind.PEER
-                ? separates(viewer, name)
+                ? hidesPeer(name, viewer)
                         && rows.get(Tables.CONVERSATIONS, KeyCodec.name(Conversations.direct(viewer, name))) == null
                 : hidesGroup(name, viewer);
     }

@@ -196,6 +196,10 @@ public final class OpenConversation {
         return activity.importedAtMs();
     }
 
+    public boolean endsImported() {
+        return importedAtMs() != 0;
+    }
+
     /** Declares that the messages are jobs, whose expiry the queue schedules. */
     public void holdsJobs() {
         holdsJobs = true;
@@ -249,12 +253,14 @@ public final class OpenConversation {
         }
         long expiresAtMs = clockMs + ttlMs(request);
         int senderIndex = senderIndex(open, sender);
+        boolean recordsTtl = request.hasOwnTtl() && entry.reached(Formats.VERSION_0_9);
         StoredSpan.Builder last = span;
         if (last == null
                 || labels != null
                 || last.hasLabels()
                 || last.getSender() != senderIndex
                 || last.getExpiresAtMs() != expiresAtMs
+                || (recordsTtl && last.getOwnTtl() != request.getOwnTtl())
                 || !last.getContentType().equals(request.getContentType())
                 || !last.getMetadata().equals(request.getMetadata())
                 || last.getNoReceipts() != request.getNoReceipts()) {
@@ -265,6 +271,9 @@ public final class OpenConversation {
                     .setContentType(request.getContentType())
                     .setMetadata(request.getMetadata())
                     .setNoReceipts(request.getNoReceipts());
+            if (recordsTtl) {
+                last.setOwnTtl(request.getOwnTtl());
+            }
             span = last;
         }
         if (labels != null) {

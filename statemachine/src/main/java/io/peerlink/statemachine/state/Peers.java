@@ -7,6 +7,7 @@ import io.peerlink.state.v1.InvitationRecord;
 import io.peerlink.state.v1.NameKind;
 import io.peerlink.state.v1.NameRecord;
 import io.peerlink.state.v1.PeerRecord;
+import io.peerlink.state.v1.UserRole;
 import io.peerlink.statemachine.Formats;
 import io.peerlink.statemachine.WebhookView;
 import io.peerlink.statemachine.store.KeyCodec;
@@ -230,6 +231,11 @@ public final class Peers {
         store(name, existing(name).setSuspended(suspended));
         tokens.issuerAccessChanged();
         webhooks.ownerChanged(name);
+    }
+
+    public void setRole(String name, UserRole role) {
+        store(name, existing(name).setRole(role));
+        reachChanged();
     }
 
     /** Makes the later sends of this entry check their permissions again, after a grant or a change of a peer's issuer. */

@@ -5,6 +5,7 @@ import io.peerlink.state.v1.LabelRecord;
 import io.peerlink.state.v1.MessageRun;
 import io.peerlink.state.v1.StoredSpan;
 import io.peerlink.statemachine.LogPosition;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -14,6 +15,9 @@ import java.util.stream.IntStream;
 
 /** A message row with the end offsets of its spans, so that a message is found by binary search. Immutable. */
 public final class StoredRun {
+    /** The default time to live of every release, less the delay with which a schedule may be released. */
+    private static final long DEFAULT_TTL_MS_MIN = Duration.ofDays(29).toMillis();
+
     private final MessageRun row;
     /** The exclusive end offset of each span. */
     private final int[] ends;
@@ -106,6 +110,12 @@ public final class StoredRun {
 
     public long expiresAtMs(int offset) {
         return row.getSpans(spanAt(offset)).getExpiresAtMs();
+    }
+
+    /** Returns true if the sender chose the time to live. Messages from before log format 20 show that only by a shorter time. */
+    public boolean hasOwnTtl(int offset) {
+        StoredSpan span = row.getSpans(spanAt(offset));
+        return span.hasOwnTtl() ? span.getOwnTtl() : span.getExpiresAtMs() - row.getSentAtMs() < DEFAULT_TTL_MS_MIN;
     }
 
     /** Returns the run's earliest expiry time after {@code timeMs}. */

@@ -31,6 +31,7 @@ import io.peerlink.state.v1.MentionRecord;
 import io.peerlink.state.v1.MessageRun;
 import io.peerlink.state.v1.MuteRecord;
 import io.peerlink.state.v1.NameRecord;
+import io.peerlink.state.v1.NameSecretsRecord;
 import io.peerlink.state.v1.NotifiedRecord;
 import io.peerlink.state.v1.OrderKeyRecord;
 import io.peerlink.state.v1.OutcomeRecord;
@@ -162,6 +163,12 @@ public final class Tables {
 
     public static final Table<SignInLinkRecord> SIGN_IN_LINKS =
             new Table<>(ColumnFamily.SIGN_IN_LINKS, SignInLinkRecord.parser());
+
+    public static final Table<ThreadRecord.Follower> EARLIER_FOLLOWERS =
+            new Table<>(ColumnFamily.EARLIER_FOLLOWERS, ThreadRecord.Follower.parser());
+    public static final Table<Empty> LARGEST_GROUPS = new Table<>(ColumnFamily.LARGEST_GROUPS, Empty.parser());
+    public static final Table<NameSecretsRecord> NAME_SECRETS =
+            new Table<>(ColumnFamily.NAME_SECRETS, NameSecretsRecord.parser());
 
     private static final byte[] APPLIED_KEY = KeyCodec.name("applied");
 

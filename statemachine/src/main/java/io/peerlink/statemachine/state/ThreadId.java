@@ -50,6 +50,9 @@ public record ThreadId(String conversation, long root) {
                 ? Optional.empty()
                 : record.getFollowersList().stream()
                         .filter(follower -> follower.getPeer().equals(peer))
-                        .findFirst();
+                        .findFirst()
+                        .or(() -> record.getEarlierFollowers() == 0
+                                ? Optional.empty()
+                                : EarlierFollowers.find(rows, this, peer));
     }
 }

@@ -20,7 +20,12 @@ public final class UndeliveredRanges {
     private UndeliveredRanges() {}
 
     /** One stored range of ended messages. */
-    public record Ending(Interval range, ReceiptKind kind, long atMs) {}
+    public record Ending(Interval range, ReceiptKind kind, long atMs) {
+        /** Returns true if a message of this range is still unread. The routers' default time to live ends only its delivery. */
+        public boolean leavesUnread(StoredRun run, int offset) {
+            return kind == ReceiptKind.EXPIRED && !run.hasOwnTtl(offset);
+        }
+    }
 
     /** Returns the ended range that contains this message, or null. */
     public static @Nullable Ending covering(Rows rows, String conversation, String peer, long sequence) {

@@ -4,25 +4,29 @@ import io.peerlink.log.v1.IssuerRules;
 import io.peerlink.state.v1.GroupRecord;
 import io.peerlink.state.v1.PeerRecord;
 import io.peerlink.statemachine.Formats;
+import io.peerlink.statemachine.Rejection;
 import io.peerlink.statemachine.store.KeyCodec;
 import io.peerlink.statemachine.store.Transaction;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The restrictions that JWT issuers put on their users during one entry. They follow the name, so they also hold for the API tokens that a
  * user creates. Apply thread only.
  *
- * <p>A user's allowance of sends is a token bucket in the form of the generic cell rate algorithm, which stores one time.
+ * <p>Each allowance of a user is a token bucket in the form of the generic cell rate algorithm, which stores one time.
  */
 public final class UserRules {
     private static final long MINUTE_US = 60_000_000;
+    private static final long DAY_US = 24 * 60 * MINUTE_US;
 
     private final Transaction transaction;
     private final List<IssuerRules> issuers;
     private final boolean hasWindowsAndLists;
     private final boolean hasRoomRights;
+    private final boolean hasDailyLimits;
     private final long clockUs;
     private final Isolation isolation;
 
@@ -31,6 +35,7 @@ public final class UserRules {
         this.issuers = entry.issuers();
         this.hasWindowsAndLists = entry.reached(Formats.VERSION_0_6);
         this.hasRoomRights = entry.reached(Formats.VERSION_0_8);
+        this.hasDailyLimits = entry.reached(Formats.VERSION_0_9);
         this.clockUs = clockMs * 1_000;
         this.isolation = new Isolation(
                 transaction,
@@ -55,6 +60,11 @@ public final class UserRules {
             }
         }
         return IssuerRules.getDefaultInstance();
+    }
+
+    /** Returns true if the peer is a user of an issuer, and not its back end. */
+    public boolean isUser(String peer) {
+        return !Peers.governingIssuer(record(peer)).isEmpty();
     }
 
     /** Returns true if the peer's issuer still lets it edit a message with this time. */
@@ -100,23 +110,71 @@ public final class UserRules {
                 : (int) Math.min(perMinute, (clockUs + MINUTE_US - fullAtUs(peer)) / costUs(perMinute));
     }
 
-    /** Returns the time until a peer without an allowance may write again. */
-    public long waitMs(String peer) {
-        long waitUs = fullAtUs(peer) + costUs(of(peer).getSendsPerMinute()) - MINUTE_US - clockUs;
-        return (waitUs + 999) / 1_000;
+    /** A limit that the peer has reached, and the time until it may write again. */
+    public record Wait(Rejection rejection, long ms) {
+        private static Wait of(Rejection rejection, long us) {
+            return new Wait(rejection, Math.ceilDiv(us, 1_000));
+        }
     }
 
-    /** Takes accepted writes from the peer's allowance. */
-    public void charge(String peer, int writes) {
-        int perMinute = of(peer).getSendsPerMinute();
-        if (perMinute > 0) {
+    /** Returns null if the peer may make a write that stores no body. */
+    public @Nullable Wait waitToWrite(String peer) {
+        return allowance(peer) > 0
+                ? null
+                : Wait.of(
+                        Rejection.ALLOWANCE_USED,
+                        fullAtUs(peer) + costUs(of(peer).getSendsPerMinute()) - MINUTE_US - clockUs);
+    }
+
+    /** Returns null if the peer may store a body. The size does not matter, so one request can exceed the allowance of bytes. */
+    public @Nullable Wait waitToStore(String peer) {
+        long waitUs = hasDailyLimits && of(peer).getBytesPerDay() > 0
+                ? record(peer).getBytesFullAtUs() - DAY_US - clockUs
+                : 0;
+        return waitUs > 0 ? Wait.of(Rejection.BYTES_USED, waitUs) : waitToWrite(peer);
+    }
+
+    /** Returns null if the peer may create a group or a queue. */
+    public @Nullable Wait waitToCreate(String peer) {
+        long waitUs = roomCostUs(peer) == 0 ? 0 : record(peer).getRoomsFullAtUs() + roomCostUs(peer) - DAY_US - clockUs;
+        return waitUs > 0 ? Wait.of(Rejection.ROOMS_USED, waitUs) : null;
+    }
+
+    /** Takes accepted writes, and the bytes that they have added, from the peer's allowances. */
+    public void charge(String peer, int writes, long bytes) {
+        IssuerRules rules = of(peer);
+        boolean countsBytes = hasDailyLimits && rules.getBytesPerDay() > 0 && bytes > 0;
+        if (rules.getSendsPerMinute() <= 0 && !countsBytes) {
+            return;
+        }
+        PeerRecord.Builder record = record(peer).toBuilder();
+        if (rules.getSendsPerMinute() > 0) {
+            record.setAllowanceFullAtUs(fullAtUs(peer) + writes * costUs(rules.getSendsPerMinute()));
+        }
+        if (countsBytes) {
+            record.setBytesFullAtUs(Math.max(clockUs, record.getBytesFullAtUs())
+                    + Math.ceilDiv(bytes * DAY_US, rules.getBytesPerDay()));
+        }
+        transaction.put(Tables.PEERS, KeyCodec.name(peer), record.build());
+    }
+
+    /** Takes a new group or queue from the peer's allowance. */
+    public void chargeRoom(String peer) {
+        if (roomCostUs(peer) > 0) {
+            PeerRecord record = record(peer);
             transaction.put(
                     Tables.PEERS,
                     KeyCodec.name(peer),
-                    record(peer).toBuilder()
-                            .setAllowanceFullAtUs(fullAtUs(peer) + writes * costUs(perMinute))
+                    record.toBuilder()
+                            .setRoomsFullAtUs(Math.max(clockUs, record.getRoomsFullAtUs()) + roomCostUs(peer))
                             .build());
         }
+    }
+
+    /** Returns 0 without a limit. */
+    private long roomCostUs(String peer) {
+        int perDay = of(peer).getRoomsPerDay();
+        return hasDailyLimits && perDay > 0 ? DAY_US / perDay : 0;
     }
 
     private static long costUs(int perMinute) {

@@ -158,7 +158,14 @@ public enum ColumnFamily {
     // peer |0| conversation -> ThreadMarkRecord
     THREAD_MARKS(74),
     // peer, or nothing for new users |0| SHA-256 of the secret -> SignInLinkRecord
-    SIGN_IN_LINKS(75);
+    SIGN_IN_LINKS(75),
+    // conversation |0| root, 1 if the follower has read all replies or else 0, peer -> ThreadRecord.Follower: those
+    // beyond the THREADS row
+    EARLIER_FOLLOWERS(76),
+    // inverted member count, group -> empty: like PUBLIC_GROUPS, the largest first
+    LARGEST_GROUPS(77),
+    // issuer -> NameSecretsRecord
+    NAME_SECRETS(78);
 
     private static final int LAST_OF_BASELINE = 22;
 

@@ -66,6 +66,7 @@ final class DigestReader {
             case EDIT_CHARGES, FINAL_STATES, MANAGED_GROUPS, MANAGED_MEMBERSHIPS, PUBLIC_GROUPS -> true;
             case ENDED_LEASES, FEED, IMPORT_MARKS, LABELS, CHANNEL_MENTIONS -> true;
             case THREADS, UNREAD_THREADS, THREAD_LISTS, THREAD_MARKS, SIGN_IN_LINKS -> true;
+            case EARLIER_FOLLOWERS, LARGEST_GROUPS, NAME_SECRETS -> true;
         };
     }
 }

@@ -59,7 +59,7 @@ final class DirectoryReader {
         ProfileRecord record = Objects.requireNonNull(rows.get(Tables.PROFILES, KeyCodec.name(peer)));
         boolean matches = matches(key, record)
                 && rows.get(Tables.BLOCKS, KeyCodec.names(peer, viewer)) == null
-                && !isolation.separates(peer, viewer);
+                && !isolation.hidesPeer(peer, viewer);
         boolean goesOn = scan.visit(key, matches, found.size() == profilesMax || bytes >= BYTES_MAX);
         if (goesOn && matches) {
             found.add(profile(peer, record, true));

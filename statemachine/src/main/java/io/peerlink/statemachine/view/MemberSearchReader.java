@@ -143,7 +143,7 @@ final class MemberSearchReader {
         return firstTerm(peer, profile).isPresent()
                 && (search.tag().isEmpty() || profile.getTagsList().contains(search.tag()))
                 && rows.get(Tables.BLOCKS, KeyCodec.names(peer, search.viewer())) == null
-                && !isolation.separates(peer, search.viewer());
+                && !isolation.hidesPeer(peer, search.viewer());
     }
 
     private Optional<String> firstTerm(String peer, ProfileRecord profile) {

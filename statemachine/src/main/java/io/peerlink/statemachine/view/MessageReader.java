@@ -6,6 +6,7 @@ import io.peerlink.statemachine.Labels;
 import io.peerlink.statemachine.StateView.MessagesView;
 import io.peerlink.statemachine.state.StoredRun;
 import io.peerlink.statemachine.state.Tables;
+import io.peerlink.statemachine.state.UndeliveredRanges;
 import io.peerlink.statemachine.store.KeyCodec;
 import io.peerlink.statemachine.store.Rows;
 import java.util.ArrayList;
@@ -93,6 +94,13 @@ final class MessageReader {
 
         long expiresAtMs(long sequence) {
             return run.expiresAtMs(offset(sequence));
+        }
+
+        /** Returns true if one of the peer's endings covers the message, and it no longer counts as unread. */
+        boolean hasEnded(long sequence, List<UndeliveredRanges.Ending> endings) {
+            return endings.stream()
+                    .anyMatch(
+                            ending -> ending.range().contains(sequence) && !ending.leavesUnread(run, offset(sequence)));
         }
 
         private int offset(long sequence) {

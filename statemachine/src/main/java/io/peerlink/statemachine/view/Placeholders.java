@@ -25,7 +25,7 @@ import java.util.TreeMap;
  * would lead to that thread. An instance serves one call.
  */
 final class Placeholders {
-    /** The threads that one page examines beyond its own messages. */
+    /** A page ends after it has examined this many threads beyond its own messages. */
     private static final int THREADS_MAX = 5_000;
 
     private final ReadSnapshot rows;
@@ -34,6 +34,7 @@ final class Placeholders {
     private final String conversation;
     private final String viewer;
     private int examined;
+    private long lastExamined;
 
     Placeholders(ReadSnapshot rows, MessageReader messages, ChangeReader changes, String conversation, String viewer) {
         this.rows = rows;
@@ -60,6 +61,7 @@ final class Placeholders {
         Rows.Visitor<ThreadRecord> visitor = row -> {
             if (!all.containsKey(row.lastNumber())) {
                 examined++;
+                lastExamined = row.lastNumber();
                 placeholder(row.lastNumber()).ifPresent(found -> all.put(row.lastNumber(), found));
             }
             return examined < THREADS_MAX && all.size() <= sizeMax;
@@ -71,11 +73,16 @@ final class Placeholders {
             rows.scanBack(Tables.THREADS, first, KeyCodec.numbered(conversation, range.last()), visitor);
         }
 
-        boolean isCut = all.size() > selection.messagesMax();
+        boolean isCut = examined == THREADS_MAX;
+        long end = lastExamined;
+        if (isCut) {
+            (forwards ? all.tailMap(end, false) : all.headMap(end, false)).clear();
+        }
         while (all.size() > selection.messagesMax()) {
             all.remove(forwards ? all.lastKey() : all.firstKey());
+            end = forwards ? all.lastKey() : all.firstKey();
+            isCut = true;
         }
-        long end = all.isEmpty() ? 0 : forwards ? all.lastKey() : all.firstKey();
         return new Page(
                 List.copyOf(all.values()),
                 page.more() || isCut,

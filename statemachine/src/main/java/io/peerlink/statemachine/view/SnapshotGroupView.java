@@ -1,5 +1,6 @@
 package io.peerlink.statemachine.view;
 
+import com.google.protobuf.ByteString;
 import io.peerlink.state.v1.AppliedRecord;
 import io.peerlink.state.v1.GroupRecord;
 import io.peerlink.state.v1.ImportMarkRecord;
@@ -15,6 +16,7 @@ import io.peerlink.statemachine.state.GroupVisibility;
 import io.peerlink.statemachine.state.Groups;
 import io.peerlink.statemachine.state.ImportMarkRows;
 import io.peerlink.statemachine.state.Isolation;
+import io.peerlink.statemachine.state.LargestGroups;
 import io.peerlink.statemachine.state.Tables;
 import io.peerlink.statemachine.store.KeyCodec;
 import io.peerlink.statemachine.store.ReadSnapshot;
@@ -22,10 +24,13 @@ import io.peerlink.statemachine.store.RocksStore;
 import io.peerlink.statemachine.store.Rows;
 import io.peerlink.statemachine.store.Table;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /** Reads the settings of groups. Each call uses its own snapshot. Thread-safe. */
@@ -48,30 +53,101 @@ final class SnapshotGroupView implements GroupView {
 
     @Override
     public GroupPage publicGroups(String viewer, Set<String> isolated, String afterGroup, int groupsMax) {
-        List<Group> groups = new ArrayList<>();
-        FilteredScan scan = new FilteredScan();
         try (ReadSnapshot rows = store.snapshot()) {
-            rows.scan(publicCandidates(rows), KeyCodec.after(KeyCodec.name(afterGroup)), KeyCodec.endOfNames(), row -> {
-                String name = KeyCodec.nameAt(row.key(), 0);
-                GroupRecord record = Groups.findOrEmpty(rows, name);
-                boolean listed = !record.getPrivate()
-                        && isGroup(rows, name)
-                        && !new Isolation(rows, isolated).hidesGroup(name, viewer);
-                return scan.visit(row.key(), listed, groups.size() == groupsMax)
-                        && (!listed || groups.add(view(rows, viewer, name, record)));
-            });
+            PublicPage page = new PublicPage(rows, viewer, new Isolation(rows, isolated), groupsMax);
+            rows.scan(
+                    publicCandidates(rows),
+                    KeyCodec.after(KeyCodec.name(afterGroup)),
+                    KeyCodec.endOfNames(),
+                    row -> page.visit(row.key(), KeyCodec.nameAt(row.key(), 0)));
+            return new GroupPage(page.groups, KeyCodec.nameAt(page.scan.cursor(), 0));
         }
-        return new GroupPage(groups, KeyCodec.nameAt(scan.cursor(), 0));
+    }
+
+    @Override
+    public Optional<LargestPage> largestPublicGroups(
+            String viewer, Set<String> isolated, ByteString after, int groupsMax) {
+        try (ReadSnapshot rows = store.snapshot()) {
+            if (!hasMigrated(rows, Formats.VERSION_0_9, DueTask.Type.SIZE_INDEXING)
+                    || DueTask.exists(rows, DueTask.Type.TEXT_MIGRATION)) {
+                return Optional.empty();
+            }
+            PublicPage page = new PublicPage(rows, viewer, new Isolation(rows, isolated), groupsMax);
+            byte[] from = KeyCodec.after(after.toByteArray());
+            if (Arrays.compareUnsigned(from, KeyCodec.endOfNames()) < 0) {
+                rows.scan(
+                        Tables.LARGEST_GROUPS,
+                        from,
+                        KeyCodec.endOfNames(),
+                        row -> page.visit(row.key(), LargestGroups.groupOf(row.key())));
+            }
+            return Optional.of(new LargestPage(page.groups, ByteString.copyFrom(page.scan.cursor())));
+        }
+    }
+
+    /** Collects the public groups that a viewer has joined, or can join without an invitation. */
+    private static final class PublicPage {
+        private final Rows rows;
+        private final String viewer;
+        private final Isolation isolation;
+        private final int groupsMax;
+        private final List<Group> groups = new ArrayList<>();
+        private final FilteredScan scan = new FilteredScan();
+
+        private PublicPage(Rows rows, String viewer, Isolation isolation, int groupsMax) {
+            this.rows = rows;
+            this.viewer = viewer;
+            this.isolation = isolation;
+            this.groupsMax = groupsMax;
+        }
+
+        private boolean visit(byte[] key, String name) {
+            GroupRecord record = Groups.findOrEmpty(rows, name);
+            boolean listed = !record.getPrivate()
+                    && isGroup(rows, name)
+                    && !isolation.hidesGroup(name, viewer)
+                    && (!GroupVisibility.isOutsider(rows, record, viewer)
+                            || GroupVisibility.rights(rows, name, viewer) != null);
+            return scan.visit(key, listed, groups.size() == groupsMax)
+                    && (!listed || groups.add(view(rows, viewer, name, record)));
+        }
+    }
+
+    @Override
+    public Restrictions restrictions(String group, String afterPeer, int membersMax) {
+        byte[] prefix = KeyCodec.prefix(group);
+        byte[] end = KeyCodec.endOf(prefix);
+        try (ReadSnapshot rows = store.snapshot()) {
+            GroupRecord record = Groups.findOrEmpty(rows, group);
+            SortedMap<String, Long> visibleAfter = new TreeMap<>();
+            if (!record.getSharedHistory() || record.getSharedAfter() > 0) {
+                rows.page(Tables.MEMBERS, KeyCodec.after(KeyCodec.names(group, afterPeer)), end, membersMax)
+                        .forEach(row -> visibleAfter.put(
+                                KeyCodec.nameAt(row.key(), prefix.length),
+                                GroupVisibility.visibleAfter(rows, group, row.value())));
+            }
+            List<String> readers = new ArrayList<>();
+            if (afterPeer.isEmpty()) {
+                rows.scan(
+                        Tables.FORMER_READERS,
+                        prefix,
+                        end,
+                        row -> readers.add(KeyCodec.nameAt(row.key(), prefix.length)));
+            }
+            return new Restrictions(record.getSharedAfter(), visibleAfter, readers);
+        }
     }
 
     /** Returns the index of public groups once the migration to log format 16 has completed it, and all groups until then. */
     private static Table<?> publicCandidates(Rows rows) {
-        AppliedRecord applied = rows.get(Tables.APPLIED, Tables.appliedKey());
-        return applied != null
-                        && applied.getClusterFormat() >= Formats.VERSION_0_5
-                        && !DueTask.exists(rows, DueTask.Type.TEXT_MIGRATION)
+        return hasMigrated(rows, Formats.VERSION_0_5, DueTask.Type.TEXT_MIGRATION)
                 ? Tables.PUBLIC_GROUPS
                 : Tables.GROUPS;
+    }
+
+    private static boolean hasMigrated(Rows rows, int format, DueTask.Type migration) {
+        AppliedRecord applied = rows.get(Tables.APPLIED, Tables.appliedKey());
+        return applied != null && applied.getClusterFormat() >= format && !DueTask.exists(rows, migration);
     }
 
     @Override

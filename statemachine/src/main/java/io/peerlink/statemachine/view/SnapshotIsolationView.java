@@ -8,7 +8,7 @@ import io.peerlink.statemachine.store.Rows;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/** Reads the boundaries of isolated issuers. Each call uses its own snapshot. Thread-safe. */
+/** Reads the boundaries of isolated issuers and of guests. Each call uses its own snapshot. Thread-safe. */
 final class SnapshotIsolationView implements IsolationView {
     private final RocksStore store;
     private final Set<String> isolated;
@@ -20,7 +20,7 @@ final class SnapshotIsolationView implements IsolationView {
 
     @Override
     public boolean hidesPeer(String peer, String viewer) {
-        return test(rows -> new Isolation(rows, isolated).separates(peer, viewer));
+        return test(rows -> new Isolation(rows, isolated).hidesPeer(peer, viewer));
     }
 
     @Override
@@ -34,9 +34,6 @@ final class SnapshotIsolationView implements IsolationView {
     }
 
     private boolean test(Predicate<Rows> hidden) {
-        if (isolated.isEmpty()) {
-            return false;
-        }
         try (ReadSnapshot rows = store.snapshot()) {
             return hidden.test(rows);
         }

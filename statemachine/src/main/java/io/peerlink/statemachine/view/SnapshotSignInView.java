@@ -2,6 +2,7 @@ package io.peerlink.statemachine.view;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.MessageLite;
+import io.peerlink.state.v1.PeerRecord;
 import io.peerlink.statemachine.Outcome;
 import io.peerlink.statemachine.SignInView;
 import io.peerlink.statemachine.TimelineView.Page;
@@ -20,6 +21,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /** Reads sign-in links and their users. Each call uses its own snapshot. Thread-safe. */
 final class SnapshotSignInView implements SignInView {
@@ -61,18 +63,25 @@ final class SnapshotSignInView implements SignInView {
     @Override
     public Page<String> users(String issuer, ByteString after, int usersMax) {
         try (ReadSnapshot rows = store.snapshot()) {
-            return page(
+            return peers(
                     rows,
-                    Tables.PEERS,
-                    KeyCodec.after(after.toByteArray()),
-                    KeyCodec.endOfNames(),
+                    after,
                     usersMax,
-                    row -> Optional.of(row.value())
-                            .filter(peer -> Peers.activeIssuer(peer).equals(issuer)
-                                    && !peer.getSuspended()
-                                    && peer.getBackEndOf().isEmpty())
-                            .map(peer -> KeyCodec.nameAt(row.key(), 0)));
+                    peer -> Peers.activeIssuer(peer).equals(issuer)
+                            && !peer.getSuspended()
+                            && peer.getBackEndOf().isEmpty());
         }
+    }
+
+    /** Returns the names of the peers that pass a filter. */
+    static Page<String> peers(Rows rows, ByteString after, int peersMax, Predicate<PeerRecord> filter) {
+        return page(
+                rows,
+                Tables.PEERS,
+                KeyCodec.after(after.toByteArray()),
+                KeyCodec.endOfNames(),
+                peersMax,
+                row -> Optional.of(row.value()).filter(filter).map(peer -> KeyCodec.nameAt(row.key(), 0)));
     }
 
     @Override

@@ -37,7 +37,9 @@ import io.peerlink.statemachine.StateView.TokenView;
 import io.peerlink.statemachine.ThreadView;
 import io.peerlink.statemachine.TimelineView;
 import io.peerlink.statemachine.TrimView;
+import io.peerlink.statemachine.UserView;
 import io.peerlink.statemachine.WebhookView;
+import io.peerlink.statemachine.state.Guests;
 import io.peerlink.statemachine.state.Isolation;
 import io.peerlink.statemachine.state.LastProposals;
 import io.peerlink.statemachine.state.Peers;
@@ -103,7 +105,7 @@ public final class SnapshotStateView implements StateView {
 
     @Override
     public StateView seenBy(String viewer, Set<String> isolated) {
-        return isolated.isEmpty()
+        return isolated.isEmpty() && !query(rows -> Guests.isGuest(rows, viewer))
                 ? this
                 : new SnapshotStateView(this, name -> new SnapshotIsolationView(store, isolated).hides(name, viewer));
     }
@@ -376,6 +378,11 @@ public final class SnapshotStateView implements StateView {
     @Override
     public ChannelView channels() {
         return new SnapshotChannelView(store, runs);
+    }
+
+    @Override
+    public UserView users() {
+        return new SnapshotUserView(store);
     }
 
     @Override

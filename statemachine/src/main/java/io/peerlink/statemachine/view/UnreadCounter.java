@@ -2,12 +2,14 @@ package io.peerlink.statemachine.view;
 
 import io.peerlink.state.v1.ConversationRecord;
 import io.peerlink.state.v1.LabelRecord;
+import io.peerlink.state.v1.ReceiptKind;
 import io.peerlink.statemachine.state.Entitlements;
 import io.peerlink.statemachine.state.Interval;
 import io.peerlink.statemachine.state.LabelIndex;
 import io.peerlink.statemachine.state.Messages;
 import io.peerlink.statemachine.state.StoredRun;
 import io.peerlink.statemachine.state.UndeliveredRanges;
+import io.peerlink.statemachine.state.UndeliveredRanges.Ending;
 import io.peerlink.statemachine.store.Rows;
 import java.util.List;
 import java.util.Objects;
@@ -35,6 +37,7 @@ final class UnreadCounter {
     private final String conversation;
     private final String peer;
     private final boolean withoutReplies;
+    private List<Ending> endings = List.of();
     private long unread;
     private long firstUnread = Interval.OPEN;
     private long mentions;
@@ -71,17 +74,22 @@ final class UnreadCounter {
         return cost;
     }
 
-    /** Messages that have ended do not count, because no read mark can pass them. Neither do retracted ones. */
+    /** Retracted messages do not count. Neither do those that have ended, unless the ending {@linkplain Ending#leavesUnread leaves them unread}. */
     void count(ConversationRecord record, Interval range) {
         if (range.isEmpty()) {
             return;
         }
-        var endings = UndeliveredRanges.within(rows, conversation, peer, range.first(), range.last(), ENDINGS_MAX);
+        endings = UndeliveredRanges.within(rows, conversation, peer, range.first(), range.last(), ENDINGS_MAX);
         isMinimum = endings.size() == ENDINGS_MAX;
         long last = isMinimum ? endings.get(ENDINGS_MAX - 1).range().last() : range.last();
-        List<Interval> parts = UndeliveredRanges.subtract(range.first(), last, endings);
-        // The streak may include replies.
-        long streakAfter = withoutReplies ? record.getLastSequence() : record.getStreakAfter();
+        List<Interval> parts = UndeliveredRanges.subtract(
+                range.first(),
+                last,
+                endings.stream()
+                        .filter(ending -> ending.kind() != ReceiptKind.EXPIRED)
+                        .toList());
+        // The streak may include replies and expired messages.
+        long streakAfter = withoutReplies || hasExpiries() ? record.getLastSequence() : record.getStreakAfter();
         for (Interval open : parts) {
             if (Entitlements.receivesFrom(conversation, record.getLastSender(), peer)) {
                 add(open.clip(streakAfter + 1, Interval.OPEN));
@@ -103,12 +111,16 @@ final class UnreadCounter {
         }
     }
 
+    private boolean hasExpiries() {
+        return endings.stream().anyMatch(ending -> ending.kind() == ReceiptKind.EXPIRED);
+    }
+
     private void countMentions(List<Long> sequences) {
         if (sequences.isEmpty()) {
             return;
         }
         Blocks blocks = new Blocks(rows, peer);
-        if (blocks.isEmpty() && !withoutReplies) {
+        if (blocks.isEmpty() && !withoutReplies && !hasExpiries()) {
             firstUnread = Math.min(firstUnread, sequences.get(0));
             mentions = sequences.size();
             return;
@@ -122,7 +134,9 @@ final class UnreadCounter {
             MessageReader.Found found = Objects.requireNonNull(messages.find(conversation, sequence));
             cost += found.first() == lastRun ? 0 : ROW_BYTES + found.run().bytes();
             lastRun = found.first();
-            if (!blocks.stopMentionsBy(found.sender(sequence)) && !omits(found.labels(sequence))) {
+            if (!blocks.stopMentionsBy(found.sender(sequence))
+                    && !omits(found.labels(sequence))
+                    && !found.hasEnded(sequence, endings)) {
                 firstUnread = Math.min(firstUnread, sequence);
                 mentions++;
             }
@@ -155,8 +169,16 @@ final class UnreadCounter {
         return run.spans().stream()
                 .filter(span -> !span.retracted() && Entitlements.receivesFrom(conversation, span.sender(), peer))
                 .filter(span -> !omits(run.labels(span.offset())))
-                .map(span -> range.clip(first + span.offset(), first + span.offset() + span.count() - 1))
+                .flatMap(span -> withoutEnded(
+                        run, span, range.clip(first + span.offset(), first + span.offset() + span.count() - 1)))
                 .filter(part -> !part.isEmpty());
+    }
+
+    private Stream<Interval> withoutEnded(StoredRun run, StoredRun.Span span, Interval part) {
+        List<Ending> ended = endings.stream()
+                .filter(ending -> !ending.leavesUnread(run, span.offset()))
+                .toList();
+        return UndeliveredRanges.subtract(part.first(), part.last(), ended).stream();
     }
 
     private boolean omits(LabelRecord labels) {

@@ -107,8 +107,7 @@ final class UnreadReplies {
             MessageReader.Found found = Objects.requireNonNull(messages.find(conversation, sequence));
             cost += found.first() == lastRun ? 0 : ROW_BYTES + found.run().bytes();
             lastRun = found.first();
-            if (counts(found, sequence)
-                    && endings.stream().noneMatch(ending -> ending.range().contains(sequence))) {
+            if (counts(found, sequence) && !found.hasEnded(sequence, endings)) {
                 unread.add(sequence);
                 mentions += mentionsPeer(found, sequence) ? 1 : 0;
             }

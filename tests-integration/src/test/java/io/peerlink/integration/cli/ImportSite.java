@@ -101,6 +101,23 @@ final class ImportSite implements AutoCloseable {
         return lines;
     }
 
+    /** Imports what {@code peerlink export --issuer} writes at another site. */
+    void moveFrom(ImportSite old) {
+        StringBuilder text = new StringBuilder();
+        IssuerExport export = new IssuerExport(
+                old.backEnd,
+                exportClock,
+                "api",
+                Duration.ofDays(7),
+                false,
+                line -> text.append(line).append('\n'),
+                notes::add);
+        export.writeIssuer();
+        old.backEnd.catchUp(IssuerExport.withoutState(), export).ended().join();
+        export.writeOtherUsers();
+        importFile(file -> file.read(new ByteArrayInputStream(text.toString().getBytes(StandardCharsets.UTF_8))));
+    }
+
     /** Returns the lines of a complete export that contain the text. */
     List<String> exported(String text) {
         return export(IssuerExport.withoutState()).stream()

@@ -155,17 +155,35 @@ final class SlackImportIT {
     }
 
     @Test
-    void publicChannelsThatStrangersCanJoinCauseAWarning(@TempDir Path directory) throws IOException {
+    void strangerCannotJoinAnImportedPublicChannel(@TempDir Path directory) throws IOException {
         export(directory, "[]", "[]");
-        SlackExport.Settings settings = new SlackExport.Settings(false, "open-", false);
 
+        site.importSlack(directory, new SlackExport.Settings(false, "open-", false));
+
+        site.api.register("stranger").post("/v1/groups/open-general/join", "").expect(403, "NOT_INVITED");
+    }
+
+    @Test
+    void guestsStayGuestsAlsoAfterAnImportThatMadeThemMembers(@TempDir Path directory) throws IOException {
+        SlackExport.Settings settings = new SlackExport.Settings(false, "guests-", false);
+        String join = "/v1/groups/guests-general/join";
+        String messages = "[" + bridged(1, "Cleo") + "]";
+        // Version 0.8.0 ignored the flags.
+        export(directory, "[{'id':'G1'},{'id':'G2'},{'id':'M1'}]", messages);
         site.importSlack(directory, settings);
-        assertThat(site.notes).anyMatch(note -> note.contains("anybody can register"));
-        site.api.register("stranger").post("/v1/groups/open-general/join", "").expect(204);
 
-        try (ImportSite isolated = new ImportSite("isolated = true")) {
-            isolated.importSlack(directory, settings);
-            assertThat(isolated.notes).isEmpty();
-        }
+        export(
+                directory,
+                "[{'id':'G1','is_restricted':true},{'id':'G2','is_ultra_restricted':true},{'id':'M1','is_restricted':false}]",
+                messages);
+        site.importSlack(directory, settings);
+
+        site.api.as(ImportSite.SHOP.valid("M1")).post(join, "").expect(204);
+        site.api.as(ImportSite.SHOP.valid("G1")).post(join, "").expect(404, "UNKNOWN_NAME");
+        site.api.as(ImportSite.SHOP.valid("G2")).post(join, "").expect(404, "UNKNOWN_NAME");
+
+        site.api.put("/v1/issuers/shop/users/G1", "{'role':'member'}").expect(200);
+        site.importSlack(directory, settings);
+        assertThat(site.api.get("/v1/issuers/shop/users/G1").text("role")).isEqualTo("member");
     }
 }

@@ -4,7 +4,6 @@ import static io.peerlink.integration.signin.SignIns.user;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.peerlink.client.identity.JwtNames;
 import io.peerlink.integration.support.Distribution;
 import io.peerlink.integration.support.FileSearch;
 import io.peerlink.integration.support.SecretFiles;
@@ -215,15 +214,14 @@ final class ProviderFaultsIT {
     @Test
     void anAddressThatIsNotVerifiedOpensNoAccount() {
         String name = user(web, "club", "kim@example.com", "");
-        user(web, "logins", "kim@example.com", "");
+        String login = user(web, "logins", "kim@example.com", "");
 
         signIn("club", person("kim@example.com", "email_verified", false)).expect(403, "EMAIL_UNVERIFIED");
         signIn("club", Map.of("sub", "1", "email", "kim@example.com")).expect(403, "EMAIL_UNVERIFIED");
         signIn("club", person(name)).expect(403, "EMAIL_UNVERIFIED");
         signIn("logins", person("mal@example.com", "preferred_username", "kim@example.com"))
                 .expect(403, "EMAIL_UNVERIFIED");
-        signIn("logins", person("mal@example.com", "preferred_username", JwtNames.of("logins", "kim@example.com")))
-                .expect(403, "EMAIL_UNVERIFIED");
+        signIn("logins", person("mal@example.com", "preferred_username", login)).expect(403, "EMAIL_UNVERIFIED");
         assertThat(signIn("club", person("\u212Aim@example.com")).expect(201).text("name"))
                 .isNotEqualTo(name);
     }
@@ -260,8 +258,8 @@ final class ProviderFaultsIT {
                         .map(response -> response.expect(401, "BAD_SIGN_IN").body())
                         .distinct())
                 .hasSize(1);
-        assertThat(FileSearch.containing(CLUSTER.leader().data(), JwtNames.of("club", address)))
-                .isEmpty();
+        web.post("/v1/sign-in-links", "{'issuer':'club','subjects':['" + address + "']}")
+                .expect(404, "UNKNOWN_NAME");
         assertThat(FileSearch.containing(CLUSTER.directory(), code)).isEmpty();
     }
 

@@ -8,7 +8,6 @@ import static io.peerlink.integration.signin.SignIns.signedIn;
 import static io.peerlink.integration.signin.SignIns.user;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.peerlink.client.identity.JwtNames;
 import io.peerlink.integration.support.InProcessRouter;
 import io.peerlink.integration.support.TestIssuer;
 import io.peerlink.integration.support.web.WebClient;
@@ -48,7 +47,7 @@ final class SignInLinkIT {
                 .expect(201);
 
         WebClient cat = web.as(signIn.text("token"));
-        assertThat(name).isEqualTo(JwtNames.of("club", "cat@example.com"));
+        assertThat(cat.get("/v1/me").text("name")).isEqualTo(name);
         assertThat(cat.get("/v1/me").json().get("scopes")).hasToString("[\"send\",\"receive\",\"self\"]");
         assertThat(cat.get("/v1/me/profile").text("display_name")).isEqualTo("Cat");
         assertThat(Duration.between(Instant.parse(signIn.text("created_at")), Instant.parse(signIn.text("expires_at"))))

@@ -19,6 +19,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -64,10 +65,17 @@ final class AllLinksOptions {
         }
     }
 
-    /** @param pages creates the links of the page at a cursor */
-    void write(String issuer, SignInPage page, Function<String, Page<SignInLink.Created>> pages, Printer printer)
+    /**
+     * @param peerNames as in {@link AddressBook#read}
+     * @param pages creates the links of the page at a cursor
+     */
+    void write(
+            Function<List<String>, Map<String, String>> peerNames,
+            SignInPage page,
+            Function<String, Page<SignInLink.Created>> pages,
+            Printer printer)
             throws IOException {
-        AddressBook book = addresses == null ? AddressBook.empty() : AddressBook.read(issuer, addresses);
+        AddressBook book = addresses == null ? AddressBook.empty() : AddressBook.read(addresses, peerNames);
         LinkCsv csv = new LinkCsv(page.url(), book);
         if (file != null) {
             writeFile(file, out -> forEachPage(pages, book, links -> csv.append(links, out)));

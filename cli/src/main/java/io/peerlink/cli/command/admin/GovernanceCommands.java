@@ -6,6 +6,7 @@ import io.peerlink.cli.output.EventType;
 import io.peerlink.cli.output.OutputEvent;
 import io.peerlink.cli.output.Printer;
 import io.peerlink.client.GroupInfo;
+import io.peerlink.client.UserRole;
 import io.peerlink.client.admin.Governance;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
@@ -46,6 +47,20 @@ abstract class GovernanceCommands extends RecoveryCommands {
         } else {
             print(EventType.UNSUSPENDED, governance().restoreUser(issuer, name));
         }
+    }
+
+    @Command(
+            header = "Make a user of an issuer a guest or a member.",
+            description = "A guest uses only the rooms to which it was added, and reaches only the peers in them.")
+    void role(
+            @Parameters(paramLabel = "NAME", description = "the user's subject or peer name") String name,
+            @Parameters(paramLabel = "ROLE", description = "guest or member") UserRole role,
+            @Option(names = "--issuer", required = true, paramLabel = "ISSUER", description = "the user's issuer")
+                    String issuer) {
+        // A mistyped address must not create a user.
+        String peer = options().operators().admin().signIns().peerName(issuer, name);
+        governance().setUserRole(issuer, peer, role);
+        print(role == UserRole.GUEST ? EventType.MADE_GUEST : EventType.MADE_MEMBER, peer);
     }
 
     @Command(

@@ -78,7 +78,11 @@ final class SignInLinkCommand implements Callable<Integer> {
         CommonOptions options = CommonOptions.of(Objects.requireNonNull(spec));
         SignIns signIns = options.operators().admin().signIns();
         if (all.chosen()) {
-            all.write(issuer, page, cursor -> signIns.createLinksForAll(issuer, cursor, ttl), options.printer());
+            all.write(
+                    named -> signIns.peerNames(issuer, named),
+                    page,
+                    cursor -> signIns.createLinksForAll(issuer, cursor, ttl),
+                    options.printer());
         } else if (subjects.isEmpty()) {
             forNewUsers(signIns, page, options.printer());
         } else {

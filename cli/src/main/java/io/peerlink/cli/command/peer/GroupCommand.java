@@ -1,5 +1,7 @@
 package io.peerlink.cli.command.peer;
 
+import io.peerlink.cli.error.ExitCode;
+import io.peerlink.cli.options.CommonOptions;
 import io.peerlink.cli.options.ListOptions;
 import io.peerlink.cli.output.ApplicationTables;
 import io.peerlink.cli.output.EventType;
@@ -10,6 +12,7 @@ import io.peerlink.client.GroupInfo;
 import io.peerlink.client.GroupRole;
 import io.peerlink.client.GroupSettings;
 import io.peerlink.client.ManagedGroup;
+import io.peerlink.client.admin.ClusterAdmin;
 import io.peerlink.client.admin.Governance;
 import java.time.Duration;
 import java.util.List;
@@ -270,8 +273,21 @@ public final class GroupCommand implements Runnable {
     int role(
             @Parameters(paramLabel = "GROUP") String group,
             @Parameters(paramLabel = "PEER") String peer,
-            @Parameters(paramLabel = "ROLE") GroupRole role)
+            @Parameters(paramLabel = "ROLE") GroupRole role,
+            @Option(
+                            names = "--issuer",
+                            paramLabel = "ISSUER",
+                            description = "for an operator: PEER is a subject of this issuer, such as an email address")
+                    @Nullable String issuer)
             throws Exception {
+        if (issuer != null) {
+            CommonOptions options = CommonOptions.of(spec());
+            ClusterAdmin admin = options.operators().admin();
+            String name = admin.signIns().peerName(issuer, peer);
+            admin.governance().setRole(group, name, role);
+            options.printer().print(changed(EventType.of(role), group, name));
+            return ExitCode.OK.number();
+        }
         return manage(
                 EventType.of(role),
                 group,

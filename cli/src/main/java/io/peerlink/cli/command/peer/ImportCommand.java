@@ -1,7 +1,5 @@
 package io.peerlink.cli.command.peer;
 
-import io.peerlink.cli.connect.ImportBackEnd;
-import io.peerlink.cli.connect.PeerClients;
 import io.peerlink.cli.connect.Secrets;
 import io.peerlink.cli.error.CliException;
 import io.peerlink.cli.error.ExitCode;
@@ -35,7 +33,6 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
-import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
@@ -109,12 +106,7 @@ public final class ImportCommand implements Callable<Integer> {
                 print(options.printer(), file.counts(), 0);
                 return ExitCode.OK.number();
             }
-            PeerTask.Action action = task -> run(task, read, file, progress);
-            if (!options.namesOnlyAnOperator()) {
-                return PeerTask.run(command, action);
-            }
-            PeerClients backEnd = ImportBackEnd.prepare(options.operators(), issuer);
-            return PeerTask.run(options, backEnd, UnaryOperator.identity(), action);
+            return PeerTask.runAsBackEnd(command, issuer, task -> run(task, read, file, progress));
         } catch (UncheckedIOException e) {
             throw new CliException(
                     ExitCode.FAILED,

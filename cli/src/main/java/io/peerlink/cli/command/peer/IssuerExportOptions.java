@@ -29,7 +29,8 @@ final class IssuerExportOptions {
             names = "--issuer",
             required = true,
             paramLabel = "ISSUER",
-            description = "write this issuer's managed groups, as its back end, in the format of peerlink import")
+            description =
+                    "write this issuer's managed groups, as its back end or an operator, in the format of peerlink import")
     private String issuer = "";
 
     @Option(
@@ -47,19 +48,25 @@ final class IssuerExportOptions {
                 return follow(spec, file == null ? FollowStore.inMemory() : file);
             }
             FollowStore store = file == null ? IssuerExport.withoutState() : file;
-            return PeerTask.run(
-                    spec,
-                    task -> task.client()
-                            .backEnd(issuer)
-                            .catchUp(store, lines(task))
-                            .ended()
-                            .join());
+            return PeerTask.runAsBackEnd(spec, issuer, task -> catchUp(task, store));
         } catch (UncheckedIOException e) {
             throw new CliException(
                     ExitCode.FAILED,
                     "FAILED",
                     String.valueOf(e.getMessage()),
                     "give each export its own state file, in a writable directory");
+        }
+    }
+
+    /** An export with a state serves a copy of the rooms, and only a complete one serves a move. */
+    private void catchUp(PeerTask task, FollowStore store) throws InterruptedException {
+        IssuerExport export = lines(task);
+        if (state == null) {
+            export.writeIssuer();
+        }
+        task.client().backEnd(issuer).catchUp(store, export).ended().join();
+        if (state == null) {
+            export.writeOtherUsers();
         }
     }
 

@@ -2,6 +2,7 @@ package io.peerlink.cli.command.peer;
 
 import io.peerlink.cli.connect.ClusterWait;
 import io.peerlink.cli.connect.EndToEnd;
+import io.peerlink.cli.connect.ImportBackEnd;
 import io.peerlink.cli.connect.PeerClients;
 import io.peerlink.cli.connect.Secrets;
 import io.peerlink.cli.error.CliException;
@@ -57,8 +58,16 @@ final class PeerTask {
         return run(options, options.peers(), settings, action);
     }
 
-    /** Runs the action as the peer of {@code peers}, whichever peer the options name. */
-    static int run(CommonOptions options, PeerClients peers, UnaryOperator<ClientBuilder> settings, Action action)
+    /** Runs the action as the peer that the options name. If they name only an operator, it runs as that operator's back end for the issuer. */
+    static int runAsBackEnd(CommandSpec spec, String issuer, Action action) throws Exception {
+        CommonOptions options = CommonOptions.of(spec);
+        PeerClients peers =
+                options.namesOnlyAnOperator() ? ImportBackEnd.prepare(options.operators(), issuer) : options.peers();
+        return run(options, peers, UnaryOperator.identity(), action);
+    }
+
+    private static int run(
+            CommonOptions options, PeerClients peers, UnaryOperator<ClientBuilder> settings, Action action)
             throws Exception {
         CompletableFuture<Void> refusal = new CompletableFuture<>();
         try (PeerLinkClient client = peers.connect(

@@ -3,6 +3,7 @@ package io.peerlink.cli.transfer.apply;
 import io.peerlink.cli.transfer.file.Hash64;
 import io.peerlink.client.GroupRole;
 import io.peerlink.client.ImportMarks;
+import io.peerlink.client.UserRole;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -24,6 +25,8 @@ final class FieldMerge {
         LISTED(3),
         SUSPENDED(4),
         BLOCKS(5),
+        USER_ROLE(6),
+        PRESENCE_HIDDEN(7),
 
         TITLE(0),
         RETENTION(1),
@@ -31,6 +34,7 @@ final class FieldMerge {
         ANNOUNCEMENTS(3),
         PRIVATE(4),
         TOPIC(5),
+        FORMER_READERS(6),
 
         MEMBERSHIP(0),
         ROLE(1);
@@ -99,6 +103,12 @@ final class FieldMerge {
                 case MEMBER -> "MEMBER";
                 case ADMIN -> "ADMIN";
                 case OWNER -> "OWNER";
+            };
+        }
+        if (value instanceof UserRole role) {
+            return switch (role) {
+                case MEMBER -> "MEMBER";
+                case GUEST -> "GUEST";
             };
         }
         throw new IllegalArgumentException("no encoding for " + value.getClass());

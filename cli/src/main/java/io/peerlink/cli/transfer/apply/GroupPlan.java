@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 
 /** The changes of settings, members and bans that a file makes in one group. */
@@ -23,6 +24,8 @@ final class GroupPlan {
     static final String MEMBER = "member";
 
     static final String BANNED = "banned";
+
+    private static final int NAMES_PER_CALL = 1_000;
 
     private final Destination to;
     private final UserImport users;
@@ -85,7 +88,7 @@ final class GroupPlan {
         GroupInfo info = state.info();
         var title = settings.toApply(Field.TITLE, line.title(), Optional.of(info.title()));
         var retention = settings.toApply(Field.RETENTION, line.retention(), state.retention());
-        // A group with imported messages shares them, whatever its line says.
+        // Only a shared history takes messages, so restrict() ends the sharing afterwards.
         var shared = settings.toApply(
                 Field.HISTORY,
                 line.sharedHistory().filter(wanted -> wanted || room.messages() == 0),
@@ -209,6 +212,33 @@ final class GroupPlan {
     /** Applies the settings on which the import of messages depends. */
     void applySettings() {
         update.ifPresent(this::update);
+        // An earlier stage has ended the sharing.
+        if (endsSharing() && !state.info().sharedHistory() && room.messages() > state.last()) {
+            update(GroupSettings.none().withSharedHistory(true));
+        }
+    }
+
+    /** Present members would lose the history that the group has shared with them, so a group with members keeps its setting. */
+    private boolean endsSharing() {
+        return !room.settings().value().sharedHistory().orElse(true)
+                && room.messages() > 0
+                && state.info().members() == 0;
+    }
+
+    /** It precedes the members, and the group's opening. */
+    private void restrict() {
+        if (endsSharing()) {
+            update(GroupSettings.none().withSharedHistory(false));
+        }
+        long sharedAfter = state.info().members() == 0 ? room.sharedAfter() : 0;
+        if (sharedAfter > 0) {
+            to.tasks().call(() -> to.backEnd().move().restrict(name, sharedAfter, List.of()));
+        }
+        Optional<List<String>> readers =
+                Optional.of(room.settings().value().formerReaders()).filter(listed -> !listed.isEmpty());
+        settings.toApply(Field.FORMER_READERS, readers, readers).orElse(List.of()).stream()
+                .gather(Gatherers.windowFixed(NAMES_PER_CALL))
+                .forEach(part -> to.tasks().call(() -> to.backEnd().move().restrict(name, 0, part)));
     }
 
     /** Applies the rest, and returns the members to add. A group becomes public only after its messages and bans are stored. */
@@ -217,6 +247,7 @@ final class GroupPlan {
             return List.of();
         }
         givePlaces();
+        restrict();
         steps.forEach(Runnable::run);
         isPrivate
                 .filter(wanted -> wanted != state.info().isPrivate())

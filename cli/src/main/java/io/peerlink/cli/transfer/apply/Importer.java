@@ -84,11 +84,6 @@ public final class Importer implements AutoCloseable {
             progress.note("warning: routers before version 0.7.0 do not record imports, so a repeat can undo later"
                     + " changes of users and members; they also drop the times of edits");
         }
-        if (file.hasPublicGroups() && tasks.call(to.backEnd()::isOpenToStrangers)) {
-            progress.note(
-                    "warning: anybody can register a name, join the public groups and read their history; set isolated = true for the issuer "
-                            + to.issuer() + ", or access.registration = invite");
-        }
         if (!tasks.call(() -> to.backEnd().groups("", 1)).items().isEmpty()) {
             phase(() -> submitRooms(Mode.CHECK, "messages checked"));
         }
@@ -96,6 +91,9 @@ public final class Importer implements AutoCloseable {
 
     private void apply() {
         tasks.startChanges();
+        if (!file.nameSecrets().isEmpty()) {
+            tasks.call(() -> to.backEnd().move().importNameSecrets(file.nameSecrets()));
+        }
         // A user's blocks follow the creation of the users that they name, and share one mark with its other fields.
         phase(() -> submitUsers(user -> Optional.of(user.blocks().isEmpty() ? user : user.withoutFields())));
         if (file.hasBlocks()) {

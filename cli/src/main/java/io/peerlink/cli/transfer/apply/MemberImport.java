@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
@@ -26,7 +27,7 @@ import java.util.stream.Collectors;
  */
 final class MemberImport implements AutoCloseable {
     private static final int NAMES_PER_CALL = 1_000;
-    private static final String NO_ROLE = "-";
+    private static final String NONE = "-";
 
     private final Destination to;
     private final UserImport users;
@@ -49,6 +50,9 @@ final class MemberImport implements AutoCloseable {
         for (int from = 0; from < members.size(); from += NAMES_PER_CALL) {
             String part = members.subList(from, Math.min(members.size(), from + NAMES_PER_CALL)).stream()
                     .map(member -> member.line() + "\t" + text(member.value().role()) + "\t"
+                            + room.visibleAfter(member.value())
+                                    .map(String::valueOf)
+                                    .orElse(NONE) + "\t"
                             + member.value().user())
                     .collect(Collectors.joining("\n"));
             groups.add(
@@ -59,11 +63,23 @@ final class MemberImport implements AutoCloseable {
     }
 
     private static String text(Optional<GroupRole> role) {
-        return role.map(GroupRole::name).orElse(NO_ROLE);
+        return role.map(GroupRole::name).orElse(NONE);
     }
 
     private static Optional<GroupRole> role(String text) {
-        return text.equals(NO_ROLE) ? Optional.empty() : Optional.of(GroupRole.valueOf(text));
+        return text.equals(NONE) ? Optional.empty() : Optional.of(GroupRole.valueOf(text));
+    }
+
+    private static Optional<Long> number(String text) {
+        return text.equals(NONE) ? Optional.empty() : Optional.of(Long.valueOf(text));
+    }
+
+    /** What the members of one request have in common. */
+    private record Terms(Optional<GroupRole> role, Optional<Long> visibleAfter) {
+        /** A request without either takes subjects, and so needs no lookup of names. */
+        boolean isPlain() {
+            return role.isEmpty() && visibleAfter.isEmpty();
+        }
     }
 
     /** Call it after the last {@link #plan}. */
@@ -74,9 +90,10 @@ final class MemberImport implements AutoCloseable {
             String group = lines.get(0);
             List<Numbered<Line.Member>> members = lines.stream()
                     .skip(2)
-                    .map(line -> line.split("\t", 3))
+                    .map(line -> line.split("\t", 4))
                     .map(parts -> new Numbered<>(
-                            Long.parseLong(parts[0]), new Line.Member(group, parts[2], role(parts[1]), false)))
+                            Long.parseLong(parts[0]),
+                            new Line.Member(group, parts[3], role(parts[1]), number(parts[2]), false)))
                     .toList();
             List<String> names =
                     members.stream().map(member -> member.value().user()).toList();
@@ -94,22 +111,20 @@ final class MemberImport implements AutoCloseable {
 
     private void add(String group, Optional<GroupRole> usual, List<Numbered<Line.Member>> members) {
         members.stream()
-                .collect(Collectors.groupingBy(
-                        member -> member.value().role().filter(role -> !usual.equals(Optional.of(role)))))
-                .forEach((role, alike) -> addWithRole(group, role, alike));
+                .collect(Collectors.groupingBy(member -> new Terms(
+                        member.value().role().filter(role -> !usual.equals(Optional.of(role))),
+                        member.value().visibleAfter())))
+                .forEach((terms, alike) -> addAlike(group, terms, alike));
         progress.report("members", done.addAndGet(members.size()), total.get());
     }
 
-    private void addWithRole(String group, Optional<GroupRole> role, List<Numbered<Line.Member>> members) {
+    private void addAlike(String group, Terms terms, List<Numbered<Line.Member>> members) {
         Map<String, Numbered<Line.Member>> byName = new HashMap<>();
         for (Numbered<Line.Member> member : members) {
             String user = member.value().user();
-            byName.put(role.isEmpty() ? user : users.peerName(user).orElse(user), member);
+            byName.put(terms.isPlain() ? user : users.peerName(user).orElse(user), member);
         }
-        Map<String, ErrorCode> skipped = to.tasks()
-                .call(() -> role.isEmpty()
-                        ? to.backEnd().putGroup(group, byName.keySet()).thenApply(result -> result.skipped())
-                        : to.backEnd().addMembers(group, byName.keySet(), role));
+        Map<String, ErrorCode> skipped = to.tasks().call(() -> request(group, terms, byName.keySet()));
         byName.forEach((name, member) -> {
             ErrorCode code = skipped.get(name);
             if (code == null) {
@@ -118,6 +133,15 @@ final class MemberImport implements AutoCloseable {
                 refuse(member, code);
             }
         });
+    }
+
+    private CompletableFuture<Map<String, ErrorCode>> request(String group, Terms terms, Set<String> names) {
+        if (terms.isPlain()) {
+            return to.backEnd().putGroup(group, names).thenApply(result -> result.skipped());
+        }
+        return terms.visibleAfter()
+                .map(after -> to.backEnd().move().addMembers(group, names, terms.role(), after))
+                .orElseGet(() -> to.backEnd().addMembers(group, names, terms.role()));
     }
 
     private void refuse(Numbered<Line.Member> line, ErrorCode code) {

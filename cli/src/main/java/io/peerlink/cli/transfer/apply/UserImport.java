@@ -10,8 +10,10 @@ import io.peerlink.cli.transfer.file.Numbered;
 import io.peerlink.client.BackEnd;
 import io.peerlink.client.ErrorCode;
 import io.peerlink.client.IssuerUser;
+import io.peerlink.client.Move;
 import io.peerlink.client.Profile;
 import io.peerlink.client.ProfileUpdate;
+import io.peerlink.client.UserRole;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -64,7 +66,7 @@ final class UserImport {
             return Optional.of(known);
         }
         Optional<String> name = find(sender(user))
-                .map(IssuerUser::name)
+                .map(found -> found.user().name())
                 .or(() -> Optional.of(to.client().name()).filter(self -> isBackEnd(user)));
         if (names.size() >= CACHED_MAX) {
             names.clear();
@@ -82,9 +84,10 @@ final class UserImport {
                         .equals(Optional.of(peer));
     }
 
-    private Optional<IssuerUser> find(String user) {
-        Optional<IssuerUser> found = to.tasks().callUnless(ErrorCode.UNKNOWN_NAME, () -> backEnd.getUser(user));
-        if (found.filter(IssuerUser::erased).isPresent()) {
+    private Optional<Move.User> find(String user) {
+        Optional<Move.User> found = to.tasks()
+                .callUnless(ErrorCode.UNKNOWN_NAME, () -> backEnd.move().user(user));
+        if (found.map(Move.User::user).filter(IssuerUser::erased).isPresent()) {
             erased.add(user);
         }
         return found;
@@ -96,16 +99,17 @@ final class UserImport {
             return;
         }
         // If the issuer derives all names, a name can also be another user's subject.
-        Optional<IssuerUser> existing = user.hasFields()
+        Optional<Move.User> existing = user.hasFields()
                 ? find(user.user())
-                        .filter(found -> !user.byName() || found.name().equals(user.user()))
+                        .filter(found -> !user.byName() || found.user().name().equals(user.user()))
                 : Optional.empty();
-        if (existing.filter(IssuerUser::erased).isEmpty()) {
+        if (existing.filter(found -> found.user().erased()).isEmpty()) {
             merge(line, existing);
         }
     }
 
-    private void merge(Numbered<Line.User> line, Optional<IssuerUser> existing) {
+    private void merge(Numbered<Line.User> line, Optional<Move.User> stored) {
+        Optional<IssuerUser> existing = stored.map(Move.User::user);
         Line.User user = line.value();
         String subject = "the user " + InvalidLine.quote(user.user());
         FieldMerge merge = new FieldMerge(existing.map(found -> to.marks().get(AppliedLines.of(found.name())))
@@ -123,15 +127,33 @@ final class UserImport {
                             "restore the user, or remove the field suspended");
             return;
         }
+        UserRole hasRole = stored.map(Move.User::role).orElse(UserRole.MEMBER);
+        UserRole role = merge.toApply(Field.USER_ROLE, user.role(), Optional.of(hasRole))
+                .orElse(hasRole);
+        if (hasRole == UserRole.GUEST && role != hasRole && !merge.wasImportedAs(Field.USER_ROLE, hasRole)) {
+            new Conflicts(to)
+                    .add(
+                            line.line(),
+                            subject + " is a guest, and an import promotes only a guest that an import made",
+                            "change the user's role, or remove the field role");
+            return;
+        }
+        boolean hidesPresence = merge.toApply(
+                        Field.PRESENCE_HIDDEN, user.presenceHidden(), stored.map(Move.User::presenceHidden))
+                .isPresent();
 
         Optional<String> name = to.tasks().callUnless(ErrorCode.NAME_TAKEN, () -> {
             CompletableFuture<String> put = createOrUpdate(user, existing, profile);
-            return suspended == isSuspended
-                    ? put
-                    : put.thenCompose(
-                            any -> suspended ? backEnd.suspendUser(user.user()) : backEnd.restoreUser(user.user()));
+            if (suspended != isSuspended) {
+                put = put.thenCompose(suspended ? backEnd::suspendUser : backEnd::restoreUser);
+            }
+            if (role != hasRole) {
+                put = put.thenCompose(peer -> backEnd.setRole(peer, role));
+            }
+            return hidesPresence ? put.thenCompose(backEnd.move()::hidePresence) : put;
         });
-        if (name.isEmpty() && find(user.user()).filter(IssuerUser::erased).isEmpty()) {
+        if (name.isEmpty()
+                && find(user.user()).filter(found -> found.user().erased()).isEmpty()) {
             throw new CliException(
                     ExitCode.CONFLICT,
                     "NAME_TAKEN",

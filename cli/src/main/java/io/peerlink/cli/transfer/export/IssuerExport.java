@@ -11,8 +11,11 @@ import io.peerlink.client.FollowStore;
 import io.peerlink.client.GroupMember;
 import io.peerlink.client.HistoryMessage;
 import io.peerlink.client.IssuerUser;
+import io.peerlink.client.Move;
 import io.peerlink.client.OutgoingMessage;
+import io.peerlink.client.Page;
 import io.peerlink.client.PeerLinkException;
+import io.peerlink.client.UserRole;
 import io.peerlink.text.BodyCharset;
 import io.peerlink.text.Durations;
 import java.time.Duration;
@@ -95,6 +98,27 @@ public final class IssuerExport implements FollowHandler {
         };
     }
 
+    /** Writes the secrets for the issuer's names, if it has any. With them, the subjects of its users select their names in another cluster. */
+    public void writeIssuer() {
+        List<String> secrets = backEnd.move().nameSecrets().join();
+        if (!secrets.isEmpty()) {
+            JsonObject line = new JsonObject();
+            line.addProperty("type", "issuer");
+            line.add("name_secrets", array(secrets));
+            lines.accept(line);
+        }
+    }
+
+    /** Writes the users that no group has named, so that a move keeps their restrictions too. */
+    public void writeOtherUsers() {
+        String cursor = "";
+        do {
+            Page<String> page = backEnd.move().users(cursor).join();
+            describe(page.items());
+            cursor = page.cursor();
+        } while (!cursor.isEmpty());
+    }
+
     @Override
     public void onEvent(FollowEvent event) {
         switch (event) {
@@ -131,7 +155,9 @@ public final class IssuerExport implements FollowHandler {
                         .sorted()
                         .toList()
                 : List.of();
-        List<String> users = Stream.of(members, bans, pairUsers)
+        Move.Restrictions restrictions =
+                backEnd.move().restrictions(group.group()).join();
+        List<String> users = Stream.of(members, bans, pairUsers, restrictions.formerReaders())
                 .flatMap(Collection::stream)
                 .distinct()
                 .toList();
@@ -144,6 +170,13 @@ public final class IssuerExport implements FollowHandler {
         addIf(line, "topic", !group.info().topic().isEmpty(), group.info().topic());
         addIf(line, "retention", !group.retention().equals(defaultRetention), Durations.format(group.retention()));
         line.addProperty("history", group.info().sharedHistory() ? "shared" : "joined");
+        boolean sharesAll = group.info().sharedHistory() && restrictions.sharedAfter() == 0;
+        if (group.info().sharedHistory() && !sharesAll) {
+            line.addProperty("shared_after", restrictions.sharedAfter());
+        }
+        if (!restrictions.formerReaders().isEmpty()) {
+            line.add("former_readers", array(restrictions.formerReaders()));
+        }
         addIfTrue(line, "announcements", group.info().announcements());
         addIfTrue(line, "channel", group.info().channel());
         addIfTrue(line, "pair", group.info().pair());
@@ -155,13 +188,17 @@ public final class IssuerExport implements FollowHandler {
         }
         lines.accept(line);
         for (GroupMember member : group.members()) {
-            // The bans were read after the members, so they are newer.
-            if (bans.contains(member.peer())) {
+            Long visibleAfter = restrictions.visibleAfter().get(member.peer());
+            // The bans and the restrictions were read after the members, so they are newer.
+            if (bans.contains(member.peer()) || (!sharesAll && visibleAfter == null)) {
                 continue;
             }
             JsonObject membership = line("member", group.group());
             membership.addProperty("user", member.peer());
             membership.addProperty("role", member.role().name().toLowerCase(Locale.ROOT));
+            if (!sharesAll) {
+                membership.addProperty("visible_after", visibleAfter);
+            }
             lines.accept(membership);
         }
         for (String user : bans) {
@@ -304,7 +341,7 @@ public final class IssuerExport implements FollowHandler {
         return written;
     }
 
-    /** A blocked user gets its line here, but its own blocks only once a group names it. */
+    /** A blocked user gets its line here, and its own blocks when it is described. */
     private void writeBlocks(String user, List<String> blocked) {
         for (String other : blocked) {
             if (!described.contains(other)) {
@@ -326,14 +363,14 @@ public final class IssuerExport implements FollowHandler {
             line.addProperty("back_end", true);
             return CompletableFuture.completedFuture(line);
         }
-        return backEnd.getUser(name).handle((user, failure) -> {
+        return backEnd.move().user(name).handle((user, failure) -> {
             if (failure != null
                     && !(failure.getCause() instanceof PeerLinkException refusal
                             && refusal.code() == ErrorCode.UNKNOWN_NAME)) {
                 throw new CompletionException(failure.getCause());
             }
             // If the issuer derives all names, an outsider's name can be the subject of a user.
-            if (user == null || !user.name().equals(name)) {
+            if (user == null || !user.user().name().equals(name)) {
                 line.addProperty("outsider", true);
             } else {
                 addUser(line, user);
@@ -342,7 +379,8 @@ public final class IssuerExport implements FollowHandler {
         });
     }
 
-    private static void addUser(JsonObject line, IssuerUser user) {
+    private static void addUser(JsonObject line, Move.User details) {
+        IssuerUser user = details.user();
         user.profile().ifPresent(profile -> {
             line.addProperty("display_name", profile.displayName());
             addIf(line, "description", !profile.description().isEmpty(), profile.description());
@@ -351,6 +389,12 @@ public final class IssuerExport implements FollowHandler {
             }
             line.addProperty("listed", profile.listed());
         });
+        if (details.staysUnlisted()) {
+            line.addProperty("listed", false);
+        }
+        addIf(line, "role", details.role() == UserRole.GUEST, "guest");
+        addIfTrue(line, "presence_hidden", details.presenceHidden());
+        addIfTrue(line, "locked", details.locked());
         addIfTrue(line, "suspended", user.suspended());
         addIfTrue(line, "erased", user.erased());
     }

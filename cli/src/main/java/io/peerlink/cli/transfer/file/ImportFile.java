@@ -8,6 +8,7 @@ import java.io.InputStream;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -27,6 +28,7 @@ public final class ImportFile implements AutoCloseable {
 
     private static final int RECENT_USERS_MAX = 10_000;
     private static final int BACK_END_NAMES_MAX = 1_000;
+    private static final int NAME_SECRETS_MAX = 16;
 
     private final Spool users = new Spool(8 << 20);
     private final Spool rooms = new Spool(32 << 20);
@@ -36,13 +38,13 @@ public final class ImportFile implements AutoCloseable {
     private final Set<String> recentUsers = new HashSet<>();
 
     private final Set<String> backEndNames = new HashSet<>();
+    private final Set<String> nameSecrets = new LinkedHashSet<>();
     /** Each warning by its text, with the first line that it concerns. */
     private final Map<String, Long> warnings = new LinkedHashMap<>();
 
     private Numbered<Integer> largestBody = new Numbered<>(0, 0);
     private Numbered<Duration> longestRetention = new Numbered<>(0, Duration.ZERO);
     private Optional<Converter> converter = Optional.empty();
-    private boolean hasPublicGroups;
     private long hash;
     private long userCount;
     private long undeclaredUsers;
@@ -145,6 +147,11 @@ public final class ImportFile implements AutoCloseable {
             users.add(new Spool.Key(user.user(), DECLARED, 0, number), text);
         } else if (line instanceof Line.OfGroup ofGroup) {
             Room.add(rooms, number, ofGroup, text);
+        } else if (line instanceof Line.Issuer issuer) {
+            if (nameSecrets.size() + issuer.nameSecrets().size() > NAME_SECRETS_MAX) {
+                throw new InvalidLine("the file has more than 16 name_secrets");
+            }
+            nameSecrets.addAll(issuer.nameSecrets());
         }
         if (firstLineForRooms == 0 && needsRooms(line)) {
             firstLineForRooms = number;
@@ -159,6 +166,7 @@ public final class ImportFile implements AutoCloseable {
             reactionCount++;
         } else if (line instanceof Line.Group group) {
             group.pairUsers().forEach(user -> addNamedUser(number, user));
+            group.formerReaders().forEach(user -> addNamedUser(number, user));
         } else if (line instanceof Line.Member member) {
             addNamedUser(number, member.user());
         } else if (line instanceof Line.Message message) {
@@ -200,7 +208,6 @@ public final class ImportFile implements AutoCloseable {
             return;
         }
         groupCount++;
-        hasPublicGroups |= !group.isPrivate().orElse(true);
         memberCount += room.members().stream()
                 .filter(member -> !member.value().banned())
                 .count();
@@ -210,11 +217,6 @@ public final class ImportFile implements AutoCloseable {
             longestRetention =
                     own.compareTo(longestRetention.value()) > 0 ? new Numbered<>(line, own) : longestRetention;
         });
-        if (!group.sharedHistory().orElse(true) && room.messages() > 0) {
-            warnings.putIfAbsent(
-                    "groups with messages get a shared history, so that every present and future member can read them",
-                    line);
-        }
         room.warnings().forEach(warnings::putIfAbsent);
     }
 
@@ -285,8 +287,9 @@ public final class ImportFile implements AutoCloseable {
         return converter;
     }
 
-    public boolean hasPublicGroups() {
-        return hasPublicGroups;
+    /** Returns the secrets from which the exported issuer's names are derived. */
+    public List<String> nameSecrets() {
+        return List.copyOf(nameSecrets);
     }
 
     public boolean hasBlocks() {

@@ -2,6 +2,7 @@ package io.peerlink.cli.transfer.file;
 
 import com.google.protobuf.ByteString;
 import io.peerlink.client.GroupRole;
+import io.peerlink.client.UserRole;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -28,6 +29,8 @@ public sealed interface Line {
             Optional<List<String>> tags,
             Optional<Boolean> listed,
             Optional<Boolean> suspended,
+            Optional<UserRole> role,
+            Optional<Boolean> presenceHidden,
             List<String> blocks)
             implements Line {
         /** Describes a user that other lines name, but that has no line of its own. */
@@ -41,11 +44,24 @@ public sealed interface Line {
                     Optional.empty(),
                     Optional.empty(),
                     Optional.empty(),
+                    Optional.empty(),
+                    Optional.empty(),
                     List.of());
         }
 
         User withBlocks(List<String> blocked) {
-            return new User(user, byName, backEnd, displayName, description, tags, listed, suspended, blocked);
+            return new User(
+                    user,
+                    byName,
+                    backEnd,
+                    displayName,
+                    description,
+                    tags,
+                    listed,
+                    suspended,
+                    role,
+                    presenceHidden,
+                    blocked);
         }
 
         /** Returns only what creates the user. */
@@ -59,12 +75,14 @@ public sealed interface Line {
                     Optional.empty(),
                     Optional.empty(),
                     Optional.empty(),
+                    Optional.empty(),
+                    Optional.empty(),
                     List.of());
         }
 
         public boolean hasFields() {
             return !blocks.isEmpty()
-                    || Stream.of(displayName, description, tags, listed, suspended)
+                    || Stream.of(displayName, description, tags, listed, suspended, role, presenceHidden)
                             .anyMatch(Optional::isPresent);
         }
 
@@ -83,9 +101,14 @@ public sealed interface Line {
                     tags.or(other::tags),
                     listed.or(other::listed),
                     suspended.or(other::suspended),
+                    role.or(other::role),
+                    presenceHidden.or(other::presenceHidden),
                     blocks);
         }
     }
+
+    /** @param nameSecrets in hexadecimal */
+    record Issuer(List<String> nameSecrets) implements Line {}
 
     record Block(String user, String blocked) implements Line {}
 
@@ -95,7 +118,10 @@ public sealed interface Line {
         String group();
     }
 
-    /** @param pairUsers the users that hold the places of a room for two, even if they are not members */
+    /**
+     * @param pairUsers the users that hold the places of a room for two, even if they are not members
+     * @param sharedAfter the number in the id of the last message that a shared history omits
+     */
     record Group(
             String group,
             Optional<String> title,
@@ -107,6 +133,8 @@ public sealed interface Line {
             Optional<Boolean> channel,
             Optional<Boolean> pair,
             List<String> pairUsers,
+            Optional<Long> sharedAfter,
+            List<String> formerReaders,
             boolean deleted)
             implements OfGroup {
         static Group undeclared(String group) {
@@ -119,6 +147,8 @@ public sealed interface Line {
                     Optional.empty(),
                     Optional.empty(),
                     Optional.empty(),
+                    Optional.empty(),
+                    List.of(),
                     Optional.empty(),
                     List.of(),
                     false);
@@ -149,12 +179,19 @@ public sealed interface Line {
                     channel.or(other::channel),
                     pair.or(other::pair),
                     pairUsers.isEmpty() ? other.pairUsers : pairUsers,
+                    sharedAfter.or(other::sharedAfter),
+                    formerReaders.isEmpty() ? other.formerReaders : formerReaders,
                     deleted);
         }
     }
 
-    /** A line of the type {@code member} or {@code ban}. */
-    record Member(String group, String user, Optional<GroupRole> role, boolean banned) implements OfGroup {}
+    /**
+     * A line of the type {@code member} or {@code ban}.
+     *
+     * @param visibleAfter the number in the id of the last message that is hidden from the member
+     */
+    record Member(String group, String user, Optional<GroupRole> role, Optional<Long> visibleAfter, boolean banned)
+            implements OfGroup {}
 
     /**
      * @param content holds the body, its type and the headers; empty for a retracted message

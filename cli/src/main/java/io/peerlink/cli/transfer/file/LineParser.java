@@ -10,6 +10,7 @@ import static io.peerlink.text.FieldLimits.TOPIC_MAX;
 
 import com.google.protobuf.ByteString;
 import io.peerlink.client.GroupRole;
+import io.peerlink.client.UserRole;
 import io.peerlink.client.encryption.ContentMetadata;
 import io.peerlink.protocol.v1.Header;
 import io.peerlink.text.BodyCharset;
@@ -38,6 +39,9 @@ public final class LineParser {
             "tags",
             "listed",
             "suspended",
+            "role",
+            "presence_hidden",
+            "locked",
             "erased",
             "back_end",
             "outsider");
@@ -52,8 +56,10 @@ public final class LineParser {
             "channel",
             "pair",
             "pair_users",
+            "shared_after",
+            "former_readers",
             "deleted");
-    private static final List<String> MEMBER = List.of("group", "user", "role");
+    private static final List<String> MEMBER = List.of("group", "user", "role", "visible_after");
     private static final List<String> BAN = List.of("group", "user");
     private static final List<String> BLOCK = List.of("user", "blocked");
     private static final List<String> REACTION = List.of("group", "message", "user", "key");
@@ -76,6 +82,8 @@ public final class LineParser {
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,63}");
     private static final Pattern STRAY = Pattern.compile("[\\p{Cc}\\ufeff]|^\\p{Z}|\\p{Z}$");
     private static final Pattern EPOCH_TIME = Pattern.compile("-?[0-9]+(\\.[0-9]+)?([eE][+-]?[0-9]+)?");
+    private static final Pattern SECRET = Pattern.compile("[0-9a-f]{64}");
+    private static final Pattern NUMBER = Pattern.compile("[0-9]{1,18}");
     private static final int BODY_BYTES_MAX = 1 << 20;
     private static final int ID_LENGTH_MAX = 255;
 
@@ -86,6 +94,7 @@ public final class LineParser {
         LineFields fields = new LineFields(text);
         String type = fields.text("type").orElseThrow(() -> LineFields.missing("type"));
         return switch (type) {
+            case "issuer" -> issuer(fields);
             case "user" -> user(fields);
             case "group" -> group(fields);
             case "member" -> member(fields);
@@ -101,6 +110,16 @@ public final class LineParser {
                 throw new InvalidLine("unknown type " + InvalidLine.quote(type)
                         + "; use user, block, group, member, ban, message or reaction");
         };
+    }
+
+    private static Line issuer(LineFields fields) {
+        fields.requireOnly(List.of("name_secrets"));
+        List<String> secrets = fields.texts("name_secrets").orElse(List.of());
+        if (!secrets.stream().allMatch(secret -> SECRET.matcher(secret).matches())) {
+            throw new InvalidLine(
+                    "each of name_secrets must have 64 hexadecimal digits; copy the line from the export");
+        }
+        return new Line.Issuer(secrets);
     }
 
     private static Line user(LineFields fields) {
@@ -128,8 +147,22 @@ public final class LineParser {
                 fields.text("description").map(LineParser::description),
                 fields.texts("tags").map(LineParser::tags),
                 fields.flag("listed"),
-                fields.flag("erased").filter(erased -> erased).or(() -> fields.flag("suspended")),
+                // Neither an erased nor a locked user may sign in.
+                fields.flag("erased")
+                        .filter(erased -> erased)
+                        .or(() -> fields.flag("locked").filter(locked -> locked))
+                        .or(() -> fields.flag("suspended")),
+                fields.text("role").map(LineParser::userRole),
+                fields.flag("presence_hidden").filter(hidden -> hidden),
                 List.of());
+    }
+
+    private static UserRole userRole(String text) {
+        return Stream.of(UserRole.values())
+                .filter(role -> role.name().equalsIgnoreCase(text))
+                .findFirst()
+                .orElseThrow(
+                        () -> new InvalidLine("a user's role must be member or guest, not " + InvalidLine.quote(text)));
     }
 
     private static Line block(LineFields fields) {
@@ -171,6 +204,11 @@ public final class LineParser {
                 fields.flag("channel"),
                 fields.flag("pair"),
                 pairUsers(fields),
+                number(fields, "shared_after"),
+                fields.ids("former_readers").stream()
+                        .map(user -> subject("the user", user))
+                        .distinct()
+                        .toList(),
                 fields.flag("deleted").orElse(false));
     }
 
@@ -184,6 +222,14 @@ public final class LineParser {
             throw new InvalidLine("pair_users has at most two users, and needs \"pair\": true");
         }
         return users;
+    }
+
+    private static Optional<Long> number(LineFields fields, String name) {
+        Optional<String> text = fields.id(name);
+        if (text.isPresent() && !NUMBER.matcher(text.get()).matches()) {
+            throw new InvalidLine(name + " must be 0 or the number of a message, not " + InvalidLine.quote(text.get()));
+        }
+        return text.map(Long::valueOf);
     }
 
     private static boolean isShared(String history) {
@@ -203,12 +249,16 @@ public final class LineParser {
     private static Line member(LineFields fields) {
         fields.requireOnly(MEMBER);
         return new Line.Member(
-                groupName(fields), subject(fields, "user"), fields.text("role").map(LineParser::role), false);
+                groupName(fields),
+                subject(fields, "user"),
+                fields.text("role").map(LineParser::role),
+                number(fields, "visible_after"),
+                false);
     }
 
     private static Line ban(LineFields fields) {
         fields.requireOnly(BAN);
-        return new Line.Member(groupName(fields), subject(fields, "user"), Optional.empty(), true);
+        return new Line.Member(groupName(fields), subject(fields, "user"), Optional.empty(), Optional.empty(), true);
     }
 
     private static GroupRole role(String text) {

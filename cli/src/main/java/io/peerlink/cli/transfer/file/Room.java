@@ -50,6 +50,7 @@ public final class Room {
     /** The members and senders of a room for two. */
     private final Set<String> pairUsers = new HashSet<>();
 
+    private final HistoryLimits limits = new HistoryLimits();
     private final Predicate<String> isBackEnd;
     private Numbered<Line.Group> settings;
     private boolean declared;
@@ -98,8 +99,26 @@ public final class Room {
             }
         }
         Line.Group group = settings.value();
-        if (group.isChannel() && (group.isPair() || !group.sharedHistory().orElse(true))) {
+        if (group.isChannel()
+                && (group.isPair()
+                        || !group.sharedHistory().orElse(true)
+                        || group.sharedAfter().isPresent())) {
             problems.invalid(settings.line(), "a channel always shares its history, and cannot be a room for two");
+        }
+        members.values().forEach(member -> checkLimit(member, problems));
+    }
+
+    /** A limit that the import cannot apply must not be lost silently. */
+    private void checkLimit(Numbered<Line.Member> line, Problems problems) {
+        Line.Member member = line.value();
+        if (member.visibleAfter().isEmpty()) {
+            if (messages > 0 && !member.banned() && visibleAfter(member).isPresent()) {
+                warnings.putIfAbsent(
+                        "a member without visible_after can read all imported messages of its group", line.line());
+            }
+        } else if (visibleAfter(member).isEmpty()) {
+            problems.invalid(
+                    line.line(), "visible_after needs a group with \"history\": \"joined\" or with shared_after");
         }
     }
 
@@ -130,6 +149,7 @@ public final class Room {
                     "the first reply becomes the root of a thread whose root is missing or later", key.line());
         }
         requirePlace(parts[1]);
+        limits.addMessage(parts[2], messages);
     }
 
     private void addReaction(long line, String[] parts) {
@@ -167,6 +187,7 @@ public final class Room {
                                     "line " + settings.line() + " gives the group " + name + " other settings")));
         }
         group.pairUsers().forEach(this::requirePlace);
+        group.sharedAfter().ifPresent(limits::addLimit);
     }
 
     private void addMember(long line, Line.Member member) {
@@ -181,6 +202,7 @@ public final class Room {
                             ? " gives this member another role"
                             : " contradicts this line, because a member cannot be banned"));
         }
+        member.visibleAfter().ifPresent(limits::addLimit);
         if (!member.banned()) {
             requirePlace(member.user());
         }
@@ -212,6 +234,19 @@ public final class Room {
 
     public int messages() {
         return messages;
+    }
+
+    /** Returns the new number after which the shared history starts. */
+    public long sharedAfter() {
+        return limits.translate(settings.value().sharedAfter().orElse(0L));
+    }
+
+    /** Returns the new number after which a member can read, unless the group shares its whole history. */
+    public Optional<Long> visibleAfter(Line.Member member) {
+        return settings.value().sharedHistory().orElse(true)
+                        && settings.value().sharedAfter().isEmpty()
+                ? Optional.empty()
+                : Optional.of(limits.translate(member.visibleAfter().orElse(0L)));
     }
 
     /** Returns 0 for a group without messages. */

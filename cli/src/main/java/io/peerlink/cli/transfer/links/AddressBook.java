@@ -8,7 +8,6 @@ import io.peerlink.cli.transfer.file.Progress;
 import io.peerlink.cli.transfer.file.TextLines;
 import io.peerlink.cli.transfer.slack.SlackAddresses;
 import io.peerlink.text.EmailAddresses;
-import io.peerlink.text.IssuerNames;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayInputStream;
 import java.io.FileInputStream;
@@ -20,12 +19,16 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 
-/** The email addresses of an issuer's users, by peer name. The routers know only the names, so the addresses come from a local file. */
+/** The email addresses of an issuer's users, by peer name. The routers store no address, so the addresses come from a local file. */
 public final class AddressBook {
     private static final byte[] ZIP = {'P', 'K', 3, 4};
     /** The signs of a list or a table, which a line with one address does not have. */
@@ -33,26 +36,23 @@ public final class AddressBook {
     /** Enough of a file to recognize its format. */
     private static final int PEEK_BYTES = 1 << 20;
 
-    private final String issuer;
-    private final Map<String, String> exact = new HashMap<>();
-    /** Two users can differ only in case, so an exact spelling takes precedence. */
-    private final Map<String, String> lowerCase = new HashMap<>();
+    private final Map<String, String> bySubject = new LinkedHashMap<>();
+    private final Map<String, String> byName = new HashMap<>();
 
-    private AddressBook(String issuer) {
-        this.issuer = issuer;
-    }
+    private AddressBook() {}
 
     public static AddressBook empty() {
-        return new AddressBook("");
+        return new AddressBook();
     }
 
     /**
      * Reads a Slack export, a file for {@code peerlink import}, or a text file with one address per line.
      *
+     * @param peerNames returns the peer name of each subject that names a user
      * @throws CliException if the file is unreadable or has no address
      */
-    public static AddressBook read(String issuer, Path path) {
-        AddressBook book = new AddressBook(issuer);
+    public static AddressBook read(Path path, Function<List<String>, Map<String, String>> peerNames) {
+        AddressBook book = new AddressBook();
         try {
             if (Files.isDirectory(path)) {
                 book.readSlack(path);
@@ -64,10 +64,22 @@ public final class AddressBook {
         } catch (IOException | UncheckedIOException | CliException e) {
             throw unusable("cannot use " + path + ": " + e.getMessage());
         }
-        if (book.exact.isEmpty()) {
+        if (book.bySubject.isEmpty()) {
             throw unusable(path + " has no email address");
         }
+        book.resolve(peerNames);
         return book;
+    }
+
+    /** Two users can differ only in case, so an exact spelling takes precedence over the lower case of another. */
+    private void resolve(Function<List<String>, Map<String, String>> peerNames) {
+        List<String> subjects = bySubject.keySet().stream()
+                .sorted(Comparator.comparing(subject -> !subject.equals(EmailAddresses.lowerAscii(subject))))
+                .toList();
+        Map<String, String> names = peerNames.apply(subjects);
+        subjects.stream()
+                .filter(names::containsKey)
+                .forEach(subject -> byName.putIfAbsent(names.get(subject), bySubject.get(subject)));
     }
 
     private static CliException unusable(String cause) {
@@ -111,7 +123,7 @@ public final class AddressBook {
     private void readSlack(Path export) throws IOException {
         SlackAddresses.read(export, (id, address) -> {
             if (EmailAddresses.isAddress(address)) {
-                put(exact, id, address);
+                bySubject.putIfAbsent(id, address);
                 add(address);
             }
         });
@@ -146,16 +158,10 @@ public final class AddressBook {
     }
 
     private void add(String address) {
-        put(exact, address, address);
-        put(lowerCase, EmailAddresses.lowerAscii(address), address);
-    }
-
-    /** Neither an address nor an id of Slack is a valid name, so each has a derived one. */
-    private void put(Map<String, String> byName, String subject, String address) {
-        IssuerNames.derive(issuer, subject).ifPresent(name -> byName.putIfAbsent(name, address));
+        bySubject.putIfAbsent(address, address);
     }
 
     public Optional<String> addressOf(String peer) {
-        return Optional.ofNullable(exact.getOrDefault(peer, lowerCase.get(peer)));
+        return Optional.ofNullable(byName.get(peer));
     }
 }

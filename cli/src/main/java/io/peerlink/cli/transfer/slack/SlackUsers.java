@@ -65,6 +65,9 @@ final class SlackUsers {
             if (user.flag("deleted")) {
                 line.addProperty("suspended", true);
             }
+            if (Stream.of("is_restricted", "is_ultra_restricted", "is_stranger").anyMatch(user::flag)) {
+                line.addProperty("role", "guest");
+            }
             lines.write(line);
         });
     }
@@ -191,6 +194,8 @@ final class SlackUsers {
     private JsonObject declareUnlisted(String id, String displayName) {
         JsonObject line = declare(id, id, displayName);
         line.addProperty("listed", false);
+        // It never belonged to the workspace, so a sign-in link must not open all channels to it.
+        line.addProperty("role", "guest");
         return line;
     }
 

@@ -6,12 +6,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.peerlink.cli.error.CliException;
-import io.peerlink.client.identity.JwtNames;
+import io.peerlink.text.EmailAddresses;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
 import java.util.zip.ZipEntry;
@@ -27,7 +29,7 @@ final class AddressBookTest {
     void aListMatchesTheExactSpellingBeforeTheLowerCase() throws IOException {
         Path list = Files.writeString(
                 directory.resolve("list"),
-                "Cat@Example.com\r\n\r\n cat@example.com \r\nDan@Example.com\r\n\u212Aim@example.com",
+                "Cat@Example.com\r\nCAT@example.com\r\n\r\n cat@example.com \r\nDan@Example.com\r\n\u212Aim@example.com",
                 UTF_16);
 
         assertThat(addresses(list, "Cat@Example.com", "cat@example.com", "dan@example.com", "kim@example.com"))
@@ -80,15 +82,26 @@ final class AddressBookTest {
     }
 
     private static void assertRefused(Path path, String cause) {
-        assertThatThrownBy(() -> AddressBook.read("club", path))
+        assertThatThrownBy(() -> AddressBook.read(path, AddressBookTest::names))
                 .isInstanceOf(CliException.class)
                 .hasMessageContaining(cause);
     }
 
+    /** Plays routers on which one user has an address with capitals, and all others ignore the case. */
+    private static Map<String, String> names(List<String> subjects) {
+        return subjects.stream()
+                .collect(Collectors.toMap(
+                        subject -> subject,
+                        subject -> "name of "
+                                + (subject.contains("@") && !subject.equals("Cat@Example.com")
+                                        ? EmailAddresses.lowerAscii(subject)
+                                        : subject)));
+    }
+
     private static List<String> addresses(Path path, String... subjects) {
-        AddressBook book = AddressBook.read("club", path);
+        AddressBook book = AddressBook.read(path, AddressBookTest::names);
         return Stream.of(subjects)
-                .map(subject -> book.addressOf(JwtNames.of("club", subject)).orElse(""))
+                .map(subject -> book.addressOf("name of " + subject).orElse(""))
                 .toList();
     }
 }

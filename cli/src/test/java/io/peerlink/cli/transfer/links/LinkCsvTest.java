@@ -4,13 +4,13 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.peerlink.client.admin.SignInLink;
-import io.peerlink.client.identity.JwtNames;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -51,10 +51,11 @@ final class LinkCsvTest {
 
     @Test
     void anAddressThatStartsLikeAFormulaStaysText(@TempDir Path directory) throws IOException {
-        AddressBook book = AddressBook.read("club", Files.writeString(directory.resolve("a"), "=1+1@example.com"));
+        AddressBook book = AddressBook.read(
+                Files.writeString(directory.resolve("a"), "=1+1@example.com"),
+                subjects -> Map.of(subjects.getFirst(), "ann"));
 
-        new LinkCsv("https://example.com/", book)
-                .append(List.of(link(JwtNames.of("club", "=1+1@example.com"), "")), out);
+        new LinkCsv("https://example.com/", book).append(List.of(link("ann", "")), out);
 
         assertThat(out.toString(UTF_8)).contains("\r\n\"'=1+1@example.com\",\"\",");
     }

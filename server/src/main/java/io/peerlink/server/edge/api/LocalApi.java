@@ -22,6 +22,7 @@ import io.peerlink.server.edge.application.GroupHandler;
 import io.peerlink.server.edge.application.ImportHandler;
 import io.peerlink.server.edge.application.IssuerCaller;
 import io.peerlink.server.edge.application.ManagedGroupHandler;
+import io.peerlink.server.edge.application.MoveHandler;
 import io.peerlink.server.edge.auth.Principal;
 import io.peerlink.server.edge.chat.ChatChanges;
 import io.peerlink.server.edge.chat.ChatHandler;
@@ -195,6 +196,7 @@ public final class LocalApi implements ClientApi, BackupApi {
             bindManagedGroups(admin, new ManagedGroupHandler(config, writes, reads, context.work()), withdrawals);
             bindFeedAndImports(new FeedHandler(config, polls, queries), new ImportHandler(config, writes, reads));
             query(Operations.REQUEST_BACKUP, new BackupRequests(cluster.backups())::request);
+            bindMoves(new MoveHandler(config, writes, reads));
             bindWebhooks(admin, new WebhookHandler(context, writes, reads, cluster.webhooks()));
             bindSignIns(
                     admin, new SignInHandler(context, writes, reads), new SignInLinkHandler(context, writes, reads));
@@ -395,6 +397,7 @@ public final class LocalApi implements ClientApi, BackupApi {
         peer(Operations.PUT_USER, (caller, request, call) -> backEnds.putUser(IssuerCaller.of(caller), request));
         peer(Operations.ERASE_USER, (caller, request, call) -> backEnds.eraseUser(IssuerCaller.of(caller), request));
         query(Operations.GET_USER, (caller, view, request) -> backEnds.getUser(IssuerCaller.of(caller), view, request));
+        inspect(Operations.FIND_USERS, admin::onLeaderUnaudited, backEnds::findUsers);
         audited(admin, Operations.PUT_ANY_USER, (name, request) -> backEnds.putUser(IssuerCaller.OPERATOR, request));
         audited(
                 admin,
@@ -435,6 +438,14 @@ public final class LocalApi implements ClientApi, BackupApi {
         query(Operations.GET_IMPORT_MARKS, imports::getMarks);
         peer(Operations.IMPORT_BLOCKS, (caller, request, call) -> imports.importBlocks(caller, request));
         query(Operations.LIST_USER_BLOCKS, imports::listBlocks);
+    }
+
+    private void bindMoves(MoveHandler moves) {
+        query(Operations.LIST_USERS, moves::listUsers);
+        query(Operations.LIST_RESTRICTIONS, moves::listRestrictions);
+        peer(Operations.IMPORT_RESTRICTIONS, (caller, request, call) -> moves.importRestrictions(caller, request));
+        query(Operations.GET_NAME_SECRETS, moves::getNameSecrets);
+        peer(Operations.IMPORT_NAME_SECRETS, (caller, request, call) -> moves.importNameSecrets(caller, request));
     }
 
     private void bindWebhooks(AdminHandler admin, WebhookHandler webhooks) {

@@ -127,6 +127,16 @@ public final class Operations {
             TABLE.add(BackEndsGrpc.getPutImportMarksMethod());
     public static final Operation<GetImportMarksRequest, GetImportMarksResponse> GET_IMPORT_MARKS =
             TABLE.add(BackEndsGrpc.getGetImportMarksMethod());
+    public static final Operation<ListUsersRequest, ListUsersResponse> LIST_USERS =
+            TABLE.add(BackEndsGrpc.getListUsersMethod());
+    public static final Operation<ListRestrictionsRequest, ListRestrictionsResponse> LIST_RESTRICTIONS =
+            TABLE.add(BackEndsGrpc.getListRestrictionsMethod());
+    public static final Operation<ImportRestrictionsRequest, ImportRestrictionsResponse> IMPORT_RESTRICTIONS =
+            TABLE.add(BackEndsGrpc.getImportRestrictionsMethod());
+    public static final Operation<GetNameSecretsRequest, NameSecrets> GET_NAME_SECRETS =
+            TABLE.add(BackEndsGrpc.getGetNameSecretsMethod());
+    public static final Operation<NameSecrets, ImportNameSecretsResponse> IMPORT_NAME_SECRETS =
+            TABLE.add(BackEndsGrpc.getImportNameSecretsMethod());
     public static final Operation<ListQueuesRequest, ListQueuesResponse> LIST_ALL_QUEUES =
             TABLE.add(InspectionGrpc.getListAllQueuesMethod());
     public static final Operation<ListDeadLettersRequest, ListDeadJobsResponse> LIST_DEAD_JOBS =
@@ -283,6 +293,8 @@ public final class Operations {
             TABLE.add(SignInsGrpc.getListSignInLinksMethod());
     public static final Operation<RevokeSignInLinksRequest, EndSignInsResponse> REVOKE_SIGN_IN_LINKS =
             TABLE.add(SignInsGrpc.getRevokeSignInLinksMethod());
+    public static final Operation<FindUsersRequest, FindUsersResponse> FIND_USERS =
+            TABLE.add(SignInsGrpc.getFindUsersMethod());
     public static final Operation<ListPeerSignInsRequest, ListSignInsResponse> LIST_PEER_SIGN_INS =
             TABLE.add(SignInsGrpc.getListPeerSignInsMethod());
     public static final Operation<EndPeerSignInsRequest, EndSignInsResponse> END_PEER_SIGN_INS =

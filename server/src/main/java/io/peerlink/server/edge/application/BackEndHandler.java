@@ -2,6 +2,8 @@ package io.peerlink.server.edge.application;
 
 import io.peerlink.protocol.v1.EraseUserRequest;
 import io.peerlink.protocol.v1.ErrorCode;
+import io.peerlink.protocol.v1.FindUsersRequest;
+import io.peerlink.protocol.v1.FindUsersResponse;
 import io.peerlink.protocol.v1.GetUserRequest;
 import io.peerlink.protocol.v1.GetUserResponse;
 import io.peerlink.protocol.v1.GrantBackEndRequest;
@@ -10,9 +12,11 @@ import io.peerlink.protocol.v1.Profile;
 import io.peerlink.protocol.v1.PutUserRequest;
 import io.peerlink.protocol.v1.SuspendPeerRequest;
 import io.peerlink.protocol.v1.UserResponse;
+import io.peerlink.protocol.v1.UserRole;
 import io.peerlink.server.config.Issuer;
 import io.peerlink.server.config.ServerConfig;
 import io.peerlink.server.edge.auth.JwtIssuers;
+import io.peerlink.server.edge.auth.UserNames;
 import io.peerlink.server.edge.protocol.ApplicationMapper;
 import io.peerlink.server.edge.protocol.CommandFuture;
 import io.peerlink.server.edge.protocol.Names;
@@ -25,6 +29,7 @@ import io.peerlink.server.raft.LinearizableReads;
 import io.peerlink.server.submit.CommandBatcher;
 import io.peerlink.statemachine.Outcome;
 import io.peerlink.statemachine.StateView;
+import io.peerlink.statemachine.UserView;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
@@ -114,12 +119,29 @@ public final class BackEndHandler {
                 .filter(found -> found.registeredBy().equals(issuer.name()))
                 .orElseThrow(() -> new RouterException(
                         ErrorCode.UNKNOWN_NAME, "the issuer has no such user", "pass the user's subject or peer name"));
+        UserView.Settings settings = view.users().settings(name);
         GetUserResponse.Builder user = GetUserResponse.newBuilder()
                 .setName(name)
                 .setSuspended(owner.suspended())
-                .setErased(isErased(view, name));
+                .setErased(isErased(view, name))
+                .setLocked(owner.issuer().isEmpty() && !isErased(view, name))
+                .setRole(settings.guest() ? UserRole.USER_ROLE_GUEST : UserRole.USER_ROLE_MEMBER)
+                .setPresenceHidden(settings.presenceHidden())
+                .setStaysUnlisted(settings.staysUnlisted());
         view.chat().profile(name).map(ProfileMapper::profile).ifPresent(user::setProfile);
         return user.build();
+    }
+
+    public FindUsersResponse findUsers(StateView view, FindUsersRequest request) {
+        Issuer issuer = IssuerCaller.OPERATOR.issuer(config, request.getIssuer());
+        ApplicationMapper.requireFewNames(request.getSubjectsCount());
+        return FindUsersResponse.newBuilder()
+                .addAllNames(request.getSubjectsList().stream()
+                        .map(subject -> UserNames.of(view, issuer, subject)
+                                .filter(name -> JwtIssuers.owns(view, issuer.name(), name))
+                                .orElse(""))
+                        .toList())
+                .build();
     }
 
     static boolean isErased(StateView view, String name) {
@@ -168,11 +190,7 @@ public final class BackEndHandler {
 
     /** Returns the peer name that a user has or will get. */
     public static String name(StateView view, Issuer issuer, String subject) {
-        return issuer.nameInPlaceOf(subject)
-                .filter(other -> issuer.peerName(subject)
-                        .filter(own -> JwtIssuers.owns(view, issuer.name(), own))
-                        .isEmpty())
-                .or(() -> issuer.peerName(subject))
+        return UserNames.of(view, issuer, subject)
                 .orElseThrow(() -> new RouterException(
                         ErrorCode.BAD_NAME,
                         issuer.deriveNames() != Issuer.DeriveNames.NEVER

@@ -1,5 +1,6 @@
 package io.peerlink.server.edge.application;
 
+import com.google.protobuf.ByteString;
 import io.peerlink.protocol.v1.ErrorCode;
 import io.peerlink.protocol.v1.GetGroupRequest;
 import io.peerlink.protocol.v1.GroupInfo;
@@ -15,6 +16,7 @@ import io.peerlink.server.edge.protocol.ErrorMapper;
 import io.peerlink.server.edge.protocol.Names;
 import io.peerlink.server.edge.protocol.Permissions;
 import io.peerlink.server.edge.protocol.RouterException;
+import io.peerlink.server.edge.query.PageCursors;
 import io.peerlink.server.edge.query.Pages;
 import io.peerlink.server.edge.unary.WritePath;
 import io.peerlink.server.raft.LinearizableReads;
@@ -23,12 +25,16 @@ import io.peerlink.statemachine.GroupView;
 import io.peerlink.statemachine.Outcome;
 import io.peerlink.statemachine.Rejection;
 import io.peerlink.statemachine.StateView;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 
 /** Serves the {@code Groups} service. Every method throws, or fails with, {@link RouterException}. Thread-safe. */
 public final class GroupHandler {
+    /** Starts the cursor of a list by size. No name starts with it. */
+    private static final String BY_SIZE = "_";
+
     private final WritePath writes;
     private final LinearizableReads reads;
     private final Set<String> isolated;
@@ -51,13 +57,27 @@ public final class GroupHandler {
 
     public ListPublicGroupsResponse listPublicGroups(
             Principal caller, StateView view, ListPublicGroupsRequest request) {
-        String after = request.getAfter().isEmpty() ? "" : Names.require(request.getAfter());
+        String after = request.getAfter();
+        int size = Pages.size(request.getPageSize());
+        // A list that began by name during an upgrade continues in that order.
+        if (request.getLargestFirst() && (after.isEmpty() || after.startsWith(BY_SIZE))) {
+            ByteString position = PageCursors.decode(after.isEmpty() ? "" : after.substring(BY_SIZE.length()));
+            GroupView.LargestPage page = view.groups()
+                    .largestPublicGroups(caller.peer(), isolated, position, size)
+                    .orElse(null);
+            if (page != null) {
+                return page(page.groups(), page.next().isEmpty() ? "" : BY_SIZE + PageCursors.encode(page.next()));
+            }
+        }
         GroupView.GroupPage page =
-                view.groups().publicGroups(caller.peer(), isolated, after, Pages.size(request.getPageSize()));
+                view.groups().publicGroups(caller.peer(), isolated, after.isEmpty() ? "" : Names.require(after), size);
+        return page(page.groups(), page.nextAfter());
+    }
+
+    private ListPublicGroupsResponse page(List<GroupView.Group> groups, String cursor) {
         return ListPublicGroupsResponse.newBuilder()
-                .addAllGroups(
-                        page.groups().stream().map(group -> info(writes, group)).toList())
-                .setCursor(page.nextAfter())
+                .addAllGroups(groups.stream().map(group -> info(writes, group)).toList())
+                .setCursor(cursor)
                 .build();
     }
 

@@ -54,11 +54,9 @@ public final class ManagedGroupHandler {
     private final WritePath writes;
     private final LinearizableReads reads;
     private final Executor work;
-    private final boolean isRegistrationOpen;
 
     public ManagedGroupHandler(ServerConfig config, WritePath writes, LinearizableReads reads, Executor work) {
         this.config = config;
-        this.isRegistrationOpen = config.registration() == ServerConfig.Registration.OPEN;
         this.writes = writes;
         this.reads = reads;
         this.work = work;
@@ -140,9 +138,7 @@ public final class ManagedGroupHandler {
         MessageRetention retention = writes.mapper().chat().retention();
         ListManagedGroupsResponse.Builder page = ListManagedGroupsResponse.newBuilder()
                 .setDefaultRetentionMs(retention.historyMs())
-                .setMaxRetentionMs(retention.maxMs())
-                .setOpenToStrangers(isRegistrationOpen
-                        && !Issuer.isolated(config.access().issuers()).contains(issuer));
+                .setMaxRetentionMs(retention.maxMs());
         groups.stream().limit(size).forEach(group -> page.addGroups(GroupHandler.info(writes, group)));
         if (groups.size() > size) {
             GroupView.Group last = groups.get(size - 1);

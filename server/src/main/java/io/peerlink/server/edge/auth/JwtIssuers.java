@@ -90,16 +90,24 @@ public final class JwtIssuers {
 
     /** Returns the JWT under the name that its user has or will get. Never call it on an event loop. */
     public CompletableFuture<VerifiedJwt> named(VerifiedJwt jwt, Executor work) {
-        VerifiedJwt plain = jwt.plain().orElse(null);
-        if (plain == null) {
+        if (!jwt.derived()) {
             return CompletableFuture.completedFuture(jwt);
         }
+        // A lagging replica may lack the user or the issuer's secret, so only a current one names a new user.
         return state.find(
-                        view -> owns(view, jwt.holder().issuer(), plain.holder().peer())
-                                ? Optional.of(plain)
-                                : view.jwtOwner(jwt.holder().peer()).map(known -> jwt),
+                        view -> Optional.of(named(view, jwt))
+                                .filter(found ->
+                                        view.jwtOwner(found.holder().peer()).isPresent()),
                         work)
-                .thenApply(known -> known.orElse(jwt));
+                .thenApply(known -> known.orElseGet(() -> state.read(view -> named(view, jwt))));
+    }
+
+    private static VerifiedJwt named(StateView view, VerifiedJwt jwt) {
+        String issuer = jwt.holder().issuer();
+        return jwt.plain()
+                .filter(plain -> owns(view, issuer, plain.holder().peer()))
+                .orElseGet(() ->
+                        jwt.as(UserNames.ofDerived(view, issuer, jwt.holder().peer())));
     }
 
     /** Returns true if the name is the issuer's. A locked or erased name counts, so that its user cannot start again under a derived one. */

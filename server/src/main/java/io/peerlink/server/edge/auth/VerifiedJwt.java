@@ -24,6 +24,16 @@ public record VerifiedJwt(
         return new VerifiedJwt(holder, derived, reserved, unverified, needsInvitation, Optional.of(other));
     }
 
+    VerifiedJwt as(String peer) {
+        return new VerifiedJwt(
+                Principal.ofJwt(peer, holder.issuer(), subject(), holder.scopes(), holder.expiresAtMs()),
+                derived,
+                reserved,
+                unverified,
+                needsInvitation,
+                plain);
+    }
+
     public VerifiedJwt expiringAt(long expiresAtMs) {
         return new VerifiedJwt(
                 Principal.ofJwt(holder.peer(), holder.issuer(), subject(), holder.scopes(), expiresAtMs),

@@ -11,6 +11,7 @@ import io.peerlink.log.v1.PeerRequest;
 import io.peerlink.log.v1.Request;
 import io.peerlink.protocol.v1.AddMembersRequest;
 import io.peerlink.protocol.v1.ErrorCode;
+import io.peerlink.protocol.v1.ImportRestrictionsRequest;
 import io.peerlink.protocol.v1.PutGroupRequest;
 import io.peerlink.protocol.v1.PutUserRequest;
 import io.peerlink.protocol.v1.UpdateGroupRequest;
@@ -19,7 +20,9 @@ import io.peerlink.server.config.ServerConfig;
 import io.peerlink.server.edge.auth.JwtIssuers;
 import io.peerlink.server.edge.auth.Principal;
 import io.peerlink.server.edge.auth.Scope;
+import io.peerlink.state.v1.UserRole;
 import io.peerlink.statemachine.Rejection;
+import io.peerlink.text.IssuerNames;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -127,6 +130,13 @@ public final class ApplicationMapper {
         if (request.hasSuspended()) {
             user.setSuspended(request.getSuspended());
         }
+        switch (request.getRole()) {
+            case USER_ROLE_MEMBER -> user.setRole(UserRole.USER_MEMBER);
+            case USER_ROLE_GUEST -> user.setRole(UserRole.USER_GUEST);
+            case USER_ROLE_UNSPECIFIED -> user.clearRole();
+            case UNRECOGNIZED -> throw new RouterException(ErrorMapper.error(Rejection.BAD_REQUEST));
+        }
+        user.setHidePresence(request.getHidePresence());
         return command(
                 caller, BackEndCommand.newBuilder().setIssuer(issuer.name()).setPutUser(user));
     }
@@ -215,7 +225,32 @@ public final class ApplicationMapper {
                     .orElseThrow(() -> new RouterException(ErrorMapper.error(Rejection.BAD_REQUEST)))
                     .getNumber());
         }
+        if (request.hasVisibleAfter()) {
+            members.setVisibleAfter(FrameMapper.unsigned(request.getVisibleAfter()));
+        }
         return command(caller, BackEndCommand.newBuilder().setAddMembers(members));
+    }
+
+    /** @param formerReaders peer names */
+    public static Command importRestrictions(
+            Principal caller, Issuer issuer, ImportRestrictionsRequest request, List<String> formerReaders) {
+        BackEndCommand.Builder command = BackEndCommand.newBuilder().setIssuer(issuer.name());
+        command.getImportRestrictionsBuilder()
+                .setGroup(Names.require(request.getGroup()))
+                .setSharedAfter(FrameMapper.unsigned(request.getSharedAfter()))
+                .addAllFormerReaders(formerReaders);
+        return command(Optional.of(caller), command);
+    }
+
+    public static Command importNameSecrets(Principal caller, Issuer issuer, List<ByteString> secrets) {
+        requireFewNames(secrets.size());
+        if (secrets.stream().anyMatch(secret -> secret.size() != IssuerNames.SECRET_BYTES)) {
+            throw new RouterException(
+                    ErrorCode.BAD_REQUEST, "a secret for names must have 32 bytes", "pass the secrets of an export");
+        }
+        BackEndCommand.Builder command = BackEndCommand.newBuilder().setIssuer(issuer.name());
+        command.getImportNameSecretsBuilder().addAllSecrets(secrets);
+        return command(Optional.of(caller), command);
     }
 
     static Command command(Optional<Principal> caller, BackEndCommand.Builder command) {

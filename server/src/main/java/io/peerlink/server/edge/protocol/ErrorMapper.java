@@ -46,7 +46,10 @@ public final class ErrorMapper {
                 ErrorCode.BAD_REQUEST;
             case PROFILE_FIXED, GRANT_NOT_TRANSFERABLE, BEYOND_ROOM_RIGHTS -> ErrorCode.NOT_PERMITTED;
             case ACCOUNT_CLOSED, NOT_A_SIGN_IN -> ErrorCode.NOT_PERMITTED;
-            case ALLOWANCE_USED -> ErrorCode.RATE_LIMITED;
+            case ALLOWANCE_USED, BYTES_USED, ROOMS_USED -> ErrorCode.RATE_LIMITED;
+            case GUEST_CANNOT_CREATE -> ErrorCode.NOT_PERMITTED;
+            case OUTSIDER_NOT_INVITED, USER_NOT_INVITED -> ErrorCode.NOT_INVITED;
+            case TOO_MANY_NAME_SECRETS -> ErrorCode.BAD_REQUEST;
             case CHANNEL_FULL, PAIR_FULL -> ErrorCode.GROUP_FULL;
             case CHANNEL_SHARES_HISTORY, LABELS_ON_JOB -> ErrorCode.BAD_REQUEST;
             case UNKNOWN_THREAD -> ErrorCode.UNKNOWN_MESSAGE;
@@ -214,6 +217,13 @@ public final class ErrorMapper {
             case TOO_MANY_LINKS -> "too many links create new users (limit 100)";
             case ALLOWANCE_USED ->
                 "you exceeded your issuer's limit of messages, edits and reactions (sends-per-minute)";
+            case BYTES_USED -> "you exceeded your issuer's limit of stored bytes (bytes-per-day)";
+            case ROOMS_USED -> "you exceeded your issuer's limit of new groups, channels and queues (rooms-per-day)";
+            case GUEST_CANNOT_CREATE -> "a guest cannot create a group, a channel or a queue";
+            case OUTSIDER_NOT_INVITED ->
+                "only the users of the issuer that manages the group can join it without an invitation";
+            case USER_NOT_INVITED -> "an issuer's user can join a queue only by invitation";
+            case TOO_MANY_NAME_SECRETS -> "the issuer would have too many secrets for names (limit 16)";
             case PROFILE_FIXED -> "only the back end of your issuer can change your profile (profiles)";
             case NOT_AN_EMOJI -> "your issuer permits only one emoji as the key of a reaction (reactions)";
             case TOO_MANY_MANAGED_GROUPS -> "the user is a member of too many managed groups";
@@ -273,7 +283,8 @@ public final class ErrorMapper {
             case INVITE_NEEDED -> "ask an operator for a code, then run: peerlink register NAME --invite CODE";
             case INVITE_INVALID -> "ask an operator for a new code";
             case BANNED -> "an owner or admin of the group can lift the ban";
-            case NOT_INVITED -> "ask an owner or admin of the group for an invitation";
+            case NOT_INVITED, OUTSIDER_NOT_INVITED, USER_NOT_INVITED ->
+                "ask an owner or admin of the group for an invitation";
             case ROLE_TOO_LOW -> "ask an owner of the group";
             case READ_ONLY -> "ask an owner or admin of the group to make you a member";
             case LAST_OWNER -> "make another member an owner first, or delete the group";
@@ -347,6 +358,9 @@ public final class ErrorMapper {
                 "ask an admin of the group for an invitation, or use a token with the scope manage";
             case SUSPENDED -> "ask the application's support; its back end or an operator can restore the user";
             case ALLOWANCE_USED -> "send more slowly";
+            case BYTES_USED, ROOMS_USED -> "try again later";
+            case GUEST_CANNOT_CREATE -> "ask a member to create it, and to invite you";
+            case TOO_MANY_NAME_SECRETS -> "import the file into another issuer or cluster";
             case PROFILE_FIXED -> "change the profile in the application";
             case NOT_AN_EMOJI -> "use one emoji";
             case TOO_MANY_MANAGED_GROUPS -> "remove the user from finished groups, or delete them";

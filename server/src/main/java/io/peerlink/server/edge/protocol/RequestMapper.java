@@ -185,6 +185,7 @@ public final class RequestMapper {
                 .setTo(Names.canonical(send.getTo()).orElse(""))
                 .setContentType(send.getContentType())
                 .setTtlMs(send.getTtlMs() == 0 ? limits.ttl().toMillis() : send.getTtlMs())
+                .setOwnTtl(send.getTtlMs() != 0)
                 .setInboxMax(limits.inboxMessages())
                 .setInboxBytesMax(limits.inboxBytes())
                 .setNoReceipts(send.getNoReceipts())

@@ -18,6 +18,7 @@ import io.peerlink.statemachine.state.EntryState;
 import io.peerlink.statemachine.state.GroupVisibility;
 import io.peerlink.statemachine.state.Groups;
 import io.peerlink.statemachine.state.ImportMarkRows;
+import io.peerlink.statemachine.state.NameSecrets;
 import io.peerlink.statemachine.state.Pairs;
 import java.util.List;
 import java.util.SortedMap;
@@ -74,6 +75,14 @@ public final class BackEndApplier {
             case IMPORT_MESSAGES -> new ImportApplier(state).apply(backEnd, issuer, command.getImportMessages());
             case PUT_IMPORT_MARKS -> putImportMarks(issuer, command.getPutImportMarks());
             case IMPORT_BLOCKS -> new UserApplier(state).block(issuer, command.getImportBlocks());
+            case IMPORT_RESTRICTIONS -> new ImportApplier(state).restrict(issuer, command.getImportRestrictions());
+            case IMPORT_NAME_SECRETS ->
+                NameSecrets.add(
+                                state.transaction(),
+                                issuer,
+                                command.getImportNameSecrets().getSecretsList())
+                        ? new Outcome.Done()
+                        : new Outcome.Refused(Rejection.TOO_MANY_NAME_SECRETS);
             case KIND_NOT_SET -> new Outcome.Refused(Rejection.BAD_REQUEST);
         };
     }
@@ -161,6 +170,11 @@ public final class BackEndApplier {
         state.groups().beforeManyJoins(group);
         JoinGroupApplier joins = new JoinGroupApplier(state);
         SortedMap<String, Rejection> skipped = new TreeMap<>();
+        // A later message was sent to the members of its time, and an import must not show it to others.
+        boolean showsImported = command.hasVisibleAfter()
+                && command.getVisibleAfter() >= 0
+                && manages(issuer, group)
+                && state.messages().of(group).endsImported();
         int added = 0;
         for (String peer : command.getPeersList()) {
             Rejection result = mayAdd(backEnd, issuer, group, peer)
@@ -168,6 +182,9 @@ public final class BackEndApplier {
                     : Rejection.UNKNOWN_NAME;
             if (result == null) {
                 added++;
+                if (showsImported) {
+                    state.groups().showImported(group, peer, command.getVisibleAfter());
+                }
             } else if (result != Rejection.ALREADY_A_MEMBER) {
                 skipped.put(peer, result);
             }

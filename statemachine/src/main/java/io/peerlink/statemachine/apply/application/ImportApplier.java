@@ -30,6 +30,9 @@ public final class ImportApplier {
     /** Before a group's first import, only back ends can be its senders from outside, and a group has far fewer of those. */
     private static final int FORMER_MEMBERS_SCANNED_MAX = 100;
 
+    /** The share of the entry's scan budget that one former reader takes. */
+    private static final int COST_PER_READER = 5;
+
     private final EntryState state;
 
     public ImportApplier(EntryState state) {
@@ -39,9 +42,7 @@ public final class ImportApplier {
     Outcome apply(String backEnd, String issuer, BackEndCommand.ImportMessages command) {
         String name = command.getGroup();
         GroupRecord group = Groups.findOrEmpty(state.transaction(), name);
-        if (state.nameKind(name) != NameKind.GROUP
-                || issuer.isEmpty()
-                || !group.getManagedBy().equals(issuer)) {
+        if (!manages(issuer, name)) {
             return new Outcome.Refused(Rejection.NOT_MANAGED);
         }
         OpenConversation conversation = state.messages().of(name);
@@ -62,6 +63,38 @@ public final class ImportApplier {
             state.feed().messagesChanged(name);
         }
         return new Outcome.Imported(true, conversation.lastSequence());
+    }
+
+    private boolean manages(String issuer, String group) {
+        return state.nameKind(group) == NameKind.GROUP
+                && !issuer.isEmpty()
+                && Groups.findOrEmpty(state.transaction(), group).getManagedBy().equals(issuer);
+    }
+
+    Outcome restrict(String issuer, BackEndCommand.ImportRestrictions command) {
+        String group = command.getGroup();
+        if (!manages(issuer, group)) {
+            return new Outcome.Refused(Rejection.NOT_MANAGED);
+        }
+        if (state.scanBudgetLeft() == 0) {
+            return new Outcome.Refused(Rejection.RATE_LIMITED);
+        }
+        state.chargeScan((long) COST_PER_READER * command.getFormerReadersCount());
+        state.groups()
+                .shareOnlyAfter(
+                        group,
+                        Math.min(
+                                command.getSharedAfter(),
+                                state.messages().of(group).lastSequence()));
+        for (String user : command.getFormerReadersList()) {
+            if (UserApplier.isUser(issuer, state.peers().findActive(user))
+                    && state.groups().member(group, user) == null) {
+                // The removal keeps a repeat from counting the user twice.
+                state.groups().removeFormerReader(group, user);
+                state.groups().rememberReader(group, user);
+            }
+        }
+        return new Outcome.Done();
     }
 
     private @Nullable Rejection refusal(

@@ -4,6 +4,7 @@ import io.peerlink.log.v1.BackEndCommand;
 import io.peerlink.log.v1.SetBlocked;
 import io.peerlink.state.v1.NameKind;
 import io.peerlink.state.v1.PeerRecord;
+import io.peerlink.state.v1.UserRole;
 import io.peerlink.statemachine.Effect;
 import io.peerlink.statemachine.Outcome;
 import io.peerlink.statemachine.Outcome.RequestResult;
@@ -33,6 +34,9 @@ public final class UserApplier {
     }
 
     Outcome put(String issuer, BackEndCommand.PutUser command) {
+        if (command.getRole() == UserRole.UNRECOGNIZED) {
+            return new Outcome.Refused(Rejection.BAD_REQUEST);
+        }
         String name = command.getRegistration().getName();
         boolean created = state.nameKind(name) == NameKind.NAME_KIND_UNSPECIFIED;
         if (created) {
@@ -51,6 +55,12 @@ public final class UserApplier {
         }
         if (command.hasProfile()) {
             new ProfileApplier(state).setProfile(name, command.getProfile());
+        }
+        if (command.hasRole()) {
+            state.peers().setRole(name, command.getRole());
+        }
+        if (command.getHidePresence()) {
+            state.peers().hidePresence(name, true);
         }
         if (command.hasSuspended()) {
             setSuspended(name, command.getSuspended());

@@ -11,6 +11,7 @@ import io.peerlink.statemachine.Rejection;
 import io.peerlink.statemachine.apply.queue.QueueApplier;
 import io.peerlink.statemachine.apply.shared.Names;
 import io.peerlink.statemachine.state.EntryState;
+import io.peerlink.statemachine.state.Guests;
 import io.peerlink.statemachine.state.UserRules;
 import org.jspecify.annotations.Nullable;
 
@@ -40,8 +41,10 @@ public final class CreateGroupApplier {
         if (refusal != null) {
             return new RequestResult.Refused(refusal);
         }
-        if (rules.allowance(user) == 0) {
-            return new RequestResult.Refused(Rejection.ALLOWANCE_USED, rules.waitMs(user));
+        UserRules.Wait wait = rules.waitToCreate(user);
+        wait = wait == null ? rules.waitToWrite(user) : wait;
+        if (wait != null) {
+            return new RequestResult.Refused(wait.rejection(), wait.ms());
         }
         String group = request.getGroup();
         state.groups().createManaged(group, rules.of(user).getIssuer(), user);
@@ -54,13 +57,17 @@ public final class CreateGroupApplier {
                                 .build(),
                         0);
         state.groups().giveToCreator(group, user);
-        rules.charge(user, 1);
+        rules.charge(user, 1, 0);
+        rules.chargeRoom(user);
         return new RequestResult.Done(group, state.clockMs());
     }
 
     private @Nullable Rejection roomRefusal(String user, CreateGroup request) {
         if (!state.userRules().managesRooms(user)) {
             return Rejection.NOT_PERMITTED;
+        }
+        if (Guests.isGuest(state.transaction(), user)) {
+            return Rejection.GUEST_CANNOT_CREATE;
         }
         // A short retention would delete the history.
         if (request.getRetentionMs() != 0) {
@@ -131,6 +138,9 @@ public final class CreateGroupApplier {
     }
 
     private RequestResult apply(String peer, CreateGroup request, NameKind kind) {
+        if (Guests.isGuest(state.transaction(), peer)) {
+            return new RequestResult.Refused(Rejection.GUEST_CANNOT_CREATE);
+        }
         String group = request.getGroup();
         return switch (state.nameKind(group)) {
             case PEER, DELETED_GROUP -> new RequestResult.Refused(Rejection.NAME_TAKEN);
@@ -145,8 +155,13 @@ public final class CreateGroupApplier {
                 if (state.groups().hasReachedMembershipLimit(peer, request.getMembershipsMax())) {
                     yield new RequestResult.Refused(Rejection.TOO_MANY_GROUPS);
                 }
+                UserRules.Wait wait = state.userRules().waitToCreate(peer);
+                if (wait != null) {
+                    yield new RequestResult.Refused(wait.rejection(), wait.ms());
+                }
 
                 state.groups().create(kind, group, peer, Role.ROLE_OWNER, request.getPrivate());
+                state.userRules().chargeRoom(peer);
                 yield new RequestResult.Done(group, state.clockMs());
             }
             case UNRECOGNIZED -> throw new IllegalStateException("name " + group + " of unknown kind");

@@ -8,6 +8,7 @@ import io.peerlink.statemachine.Formats;
 import io.peerlink.statemachine.Outcome.RequestResult;
 import io.peerlink.statemachine.Rejection;
 import io.peerlink.statemachine.state.EntryState;
+import io.peerlink.statemachine.state.GroupVisibility;
 import io.peerlink.statemachine.state.Groups;
 import io.peerlink.statemachine.state.Pairs;
 import org.jspecify.annotations.Nullable;
@@ -100,6 +101,15 @@ public final class JoinGroupApplier {
         GroupRecord record = Groups.findOrEmpty(state.transaction(), group);
         if (record.getPrivate() && !invited) {
             return Rejection.NOT_INVITED;
+        }
+        if (!invited && state.entry().reached(Formats.VERSION_0_9)) {
+            if (GroupVisibility.isOutsider(state.transaction(), record, peer)) {
+                return Rejection.OUTSIDER_NOT_INVITED;
+            }
+            // A member can take the queue's jobs.
+            if (state.nameKind(group) == NameKind.QUEUE && state.userRules().isUser(peer)) {
+                return Rejection.USER_NOT_INVITED;
+            }
         }
         if (Pairs.excludes(record, peer)) {
             return Rejection.PAIR_FULL;

@@ -23,6 +23,7 @@ import io.peerlink.statemachine.state.Revisions;
 import io.peerlink.statemachine.state.StoredMessage;
 import io.peerlink.statemachine.state.StoredRun;
 import io.peerlink.statemachine.state.UndeliveredRanges;
+import io.peerlink.statemachine.state.UserRules;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
@@ -165,8 +166,12 @@ public final class ChatApplier {
         if (late != null) {
             return new Outcome.Refused(late);
         }
-        if (state.userRules().allowance(peer) == 0) {
-            return throttled();
+        long growth = (long) edit.getBody().size() - message.body().size();
+        UserRules.Wait wait = growth > 0
+                ? state.userRules().waitToStore(peer)
+                : state.userRules().waitToWrite(peer);
+        if (wait != null) {
+            return new Outcome.Refused(wait.rejection(), wait.ms());
         }
         // Readers take the time of an open stream's last edit as its writer's sign of life.
         boolean keepsTime =
@@ -180,7 +185,7 @@ public final class ChatApplier {
         if (refusal != null) {
             return new Outcome.Refused(refusal);
         }
-        state.userRules().charge(peer, 1);
+        state.userRules().charge(peer, 1, growth);
         return edited(message, content);
     }
 
@@ -255,8 +260,9 @@ public final class ChatApplier {
         }
         boolean isRepeat = Reactions.keysOf(state.transaction(), peer, conversation, message.sequence()).stream()
                 .anyMatch(key::matches);
-        if (!isRepeat && state.userRules().allowance(peer) == 0) {
-            return throttled();
+        UserRules.Wait wait = isRepeat ? null : state.userRules().waitToWrite(peer);
+        if (wait != null) {
+            return new Outcome.Refused(wait.rejection(), wait.ms());
         }
         // The listed spelling is stored, because the variation selectors in the caller's could encode a text.
         if (!reactions.add(
@@ -266,13 +272,9 @@ public final class ChatApplier {
             return new Outcome.Refused(Rejection.TOO_MANY_REACTIONS);
         }
         if (!isRepeat) {
-            state.userRules().charge(peer, 1);
+            state.userRules().charge(peer, 1, 0);
         }
         return withSameBody(message);
-    }
-
-    private Outcome throttled() {
-        return new Outcome.Refused(Rejection.ALLOWANCE_USED, state.userRules().waitMs(peer));
     }
 
     /** As with a retraction, an admin can moderate a message from before it joined. */

@@ -62,21 +62,31 @@ public final class MarkReadApplier {
             upTo = delivered;
         }
         long before = Marks.READ.watermark(transaction, conversation, reader);
+        long requested = request.getUpToSequence() == 0
+                ? state.messages().of(conversation).lastSequence()
+                : request.getUpToSequence();
+        if (requested > upTo && state.entry().reached(Formats.VERSION_0_9)) {
+            Interval undelivered = new Interval(Math.max(before, delivered) + 1, requested);
+            upTo = Math.max(upTo, new ExpiredUnread(state, conversation, reader, costLimit()).lastIn(undelivered));
+        }
         if (upTo > before) {
             state.messages().seal(conversation);
             long oldest = state.messages().floor(conversation);
             // Skip trimmed messages: their senders are no longer known, and scanning deleted rows is slow.
             long first = Math.max(before + 1, oldest);
             if (first <= upTo) {
-                long costLimit = Math.max(1, Math.min(COST_MAX, state.scanBudgetLeft()));
                 sendReceipts(
                         new DueTask(DueTask.Type.READING, state.clockMs(), conversation, first, upTo, reader),
-                        (int) costLimit);
+                        costLimit());
             }
             state.chargeScan(1 + rows.takeCost());
             Marks.READ.raise(transaction, conversation, reader, new Marks.Step(upTo, state.clockMs()), oldest);
         }
         return done(reader, request, before, upTo);
+    }
+
+    private int costLimit() {
+        return Math.clamp(state.scanBudgetLeft(), 1, COST_MAX);
     }
 
     private RequestResult done(String reader, MarkRead request, long before, long upTo) {

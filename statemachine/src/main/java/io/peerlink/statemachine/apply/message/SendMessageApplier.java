@@ -261,7 +261,7 @@ public final class SendMessageApplier {
                 : bodies.size();
     }
 
-    private static long bytes(List<ByteString> bodies) {
+    public static long bytes(List<ByteString> bodies) {
         long bytes = 0;
         for (ByteString body : bodies) {
             bytes += body.size();

@@ -54,6 +54,13 @@ public final class ThreadApplier {
         return cost + followers.rows();
     }
 
+    /** Continues the work of {@link #replied}. */
+    public void resumeReplied(DueTask due, RowBudget budget) {
+        Followers followers = new Followers(state, new ThreadId(due.name(), due.number()));
+        followers.resumeReplied(due);
+        budget.charge(COST_PER_THREAD + followers.rows());
+    }
+
     /** Adds the root's author, and the peers of the replies that an import or an earlier log format has stored. Returns the cost. */
     private int seed(ThreadId thread, Followers followers) {
         String conversation = thread.conversation();

@@ -79,8 +79,12 @@ public final class ThreadCleanup {
         ThreadId thread = new ThreadId(due.name(), row.lastNumber());
         if (thread.lastReply(state.transaction()) == 0 && state.messages().find(due.name(), thread.root()) == null) {
             Followers followers = new Followers(state, thread);
-            followers.delete();
+            boolean deleted = followers.delete();
             budget.charge(followers.rows());
+            if (!deleted) {
+                state.taskQueue().put(due.rest(thread.root(), due.upTo()));
+                return;
+            }
         }
         budget.charge(ROWS_PER_FOLLOW);
         if (thread.root() < due.upTo()) {

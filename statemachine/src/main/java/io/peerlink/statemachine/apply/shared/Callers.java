@@ -81,7 +81,7 @@ public final class Callers {
     /** Returns why the sender may not write to this peer, or null if it may. A blocked or isolated sender gets the error for an unknown name. */
     public static @Nullable Rejection directRefusal(
             EntryState state, List<String> confinedIssuers, String sender, String to) {
-        if (state.peers().refuses(to, sender) || state.userRules().isolation().separates(sender, to)) {
+        if (state.peers().refuses(to, sender) || state.userRules().isolation().hidesPeer(to, sender)) {
             return Rejection.UNKNOWN_NAME;
         }
         return state.entry().reached(Formats.VERSION_0_4)

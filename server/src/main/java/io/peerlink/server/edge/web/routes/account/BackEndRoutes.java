@@ -6,8 +6,10 @@ import io.peerlink.protocol.v1.GrantBackEndRequest;
 import io.peerlink.protocol.v1.PutUserRequest;
 import io.peerlink.protocol.v1.SuspendPeerRequest;
 import io.peerlink.protocol.v1.UserResponse;
+import io.peerlink.protocol.v1.UserRole;
 import io.peerlink.server.edge.api.Operations;
 import io.peerlink.server.edge.web.http.Exchange;
+import io.peerlink.server.edge.web.http.Parameters;
 import io.peerlink.server.edge.web.http.Problem;
 import io.peerlink.server.edge.web.http.Reply;
 import io.peerlink.server.edge.web.http.Route;
@@ -22,7 +24,7 @@ public final class BackEndRoutes {
     public static List<Route> all() {
         return List.of(
                 Route.of("PUT /v1/issuers/{issuer}/users/{subject}", BackEndRoutes::putUser)
-                        .withFields("display_name", "description", "tags", "listed", "suspended")
+                        .withFields("display_name", "description", "tags", "listed", "suspended", "role")
                         .withAccess(Route.Access.PEER_OR_OPERATOR),
                 Route.of("GET /v1/issuers/{issuer}/users/{subject}", BackEndRoutes::getUser),
                 Route.of("DELETE /v1/issuers/{issuer}/users/{subject}", BackEndRoutes::eraseUser)
@@ -51,6 +53,11 @@ public final class BackEndRoutes {
                     .setKeepAbsentProfile(!fields.hasValue());
         }
         exchange.fields().optionalFlag("suspended").ifPresent(request::setSuspended);
+        exchange.fields()
+                .optionalText("role")
+                .map(text -> Parameters.parseChoice("role", text, List.of("member", "guest")))
+                .ifPresent(role ->
+                        request.setRole(role.equals("guest") ? UserRole.USER_ROLE_GUEST : UserRole.USER_ROLE_MEMBER));
         return exchange.callIdempotent(
                         exchange.isOperator() ? Operations.PUT_ANY_USER : Operations.PUT_USER, request::build)
                 .thenApply(BackEndRoutes::user);
@@ -69,6 +76,7 @@ public final class BackEndRoutes {
                         "tags", Json.array(user.getProfile().getTagsList(), tag -> tag),
                         "listed", user.getProfile().getListed(),
                         "suspended", user.getSuspended(),
+                        "role", user.getRole() == UserRole.USER_ROLE_GUEST ? "guest" : "member",
                         "erased", user.getErased())));
     }
 

@@ -34,7 +34,7 @@ public final class GroupRoutes {
                 Route.of(
                                 "GET /v1/groups",
                                 exchange -> exchange.query().flag("public") ? listPublic(exchange) : list(exchange))
-                        .withQuery("after", "limit", "public"),
+                        .withQuery("after", "limit", "public", "order"),
                 Route.of("GET /v1/groups/{group}", GroupRoutes::get),
                 Route.of("PATCH /v1/groups/{group}", exchange -> update(exchange, Operations.UPDATE_GROUP))
                         .withFields("private", "history", "announcements", "title", "topic", "retention"),
@@ -115,6 +115,9 @@ public final class GroupRoutes {
     private static CompletableFuture<Reply> listPublic(Exchange exchange) {
         ListPublicGroupsRequest request = ListPublicGroupsRequest.newBuilder()
                 .setAfter(exchange.query().text("after").orElse(""))
+                .setLargestFirst(Parameters.parseChoice(
+                                "order", exchange.query().text("order").orElse("name"), List.of("name", "members"))
+                        .equals("members"))
                 .setPageSize(exchange.query().pageSize())
                 .build();
         return exchange.call(Operations.LIST_PUBLIC_GROUPS, request)
