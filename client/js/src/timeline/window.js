@@ -31,8 +31,8 @@ const BODY_BYTES_MAX = 16 << 20;
  * @param {StoredMessage} root
  * @returns {StoredMessage}
  */
-function placeholderOf({ id, sender, sent_at, replies, last_reply }) {
-  return { id, sender, sent_at, content_type: "", text: "", retracted: true, placeholder: true, replies, last_reply };
+function placeholderOf({ id, sender, sent_at, expires_at, replies, last_reply }) {
+  return { id, sender, sent_at, expires_at, content_type: "", text: "", retracted: true, placeholder: true, replies, last_reply };
 }
 
 /**
