@@ -7,6 +7,7 @@ import io.peerlink.cli.transfer.apply.FieldMerge.Field;
 import io.peerlink.cli.transfer.file.ImportFile;
 import io.peerlink.cli.transfer.file.Progress;
 import io.peerlink.client.GroupRole;
+import io.peerlink.client.UserRole;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -31,6 +32,9 @@ final class StoredHashesTest {
                 arguments(Field.LISTED, 3, true, 0xa17fcf0a2f50e2d5L),
                 arguments(Field.SUSPENDED, 4, false, 0x2ed27c1421e6928dL),
                 arguments(Field.BLOCKS, 5, List.of("a", "b"), 0xdcfbeab6101fa3ffL),
+                arguments(Field.USER_ROLE, 6, UserRole.MEMBER, 0xe824e001c24520c7L),
+                arguments(Field.USER_ROLE, 6, UserRole.GUEST, 0x424149bcd9feaf3dL),
+                arguments(Field.PRESENCE_HIDDEN, 7, true, 0xa17fcf0a2f50e2d5L),
                 arguments(Field.TITLE, 0, "Zoë", 0x8015e173542c937bL),
                 arguments(Field.RETENTION, 1, Duration.ofDays(365), 0xf083e851a68b8f35L),
                 arguments(Field.RETENTION, 1, Duration.ofMillis(5_400_500), 0x66ed6cd5f89283bbL),
@@ -38,6 +42,7 @@ final class StoredHashesTest {
                 arguments(Field.ANNOUNCEMENTS, 3, true, 0xa17fcf0a2f50e2d5L),
                 arguments(Field.PRIVATE, 4, true, 0xa17fcf0a2f50e2d5L),
                 arguments(Field.TOPIC, 5, "Zoë", 0x8015e173542c937bL),
+                arguments(Field.FORMER_READERS, 6, List.of("a", "b"), 0xdcfbeab6101fa3ffL),
                 arguments(Field.MEMBERSHIP, 0, GroupPlan.MEMBER, 0x9a630df58958568fL),
                 arguments(Field.MEMBERSHIP, 0, GroupPlan.BANNED, 0x73c138e7e20395a7L),
                 arguments(Field.ROLE, 1, GroupRole.READER, 0x7e1b62d20de8fac7L),

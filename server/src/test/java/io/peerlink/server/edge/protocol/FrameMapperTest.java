@@ -193,6 +193,8 @@ final class FrameMapperTest {
         Requests frame = Requests.newBuilder()
                 .setFirstSequence(1)
                 .addRequests(send("Bob", "a", 0))
+                .addRequests(send("bob", "b", 0))
+                // A chosen time to live differs from an equal default, which leaves the message unread.
                 .addRequests(send("bob", "b", TTL_MAX_MS))
                 .addRequests(send("carol", "c", 0))
                 .addRequests(send("a b", "d", 0))
@@ -205,7 +207,7 @@ final class FrameMapperTest {
 
         assertThat(command.getRequestsList())
                 .extracting(io.peerlink.log.v1.Request::getChecksumsCount)
-                .containsExactly(2, 1, 2);
+                .containsExactly(2, 1, 1, 2);
     }
 
     @Test
