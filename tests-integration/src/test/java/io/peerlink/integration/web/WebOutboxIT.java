@@ -54,9 +54,6 @@ final class WebOutboxIT {
                         .text("state"))
                 .isEqualTo("CANCELLED");
         assertThat(asker.get(message + "/reply?wait=20s").text("state")).isEqualTo("CANCELLED");
-        assertThat(WebResponse.values(asker.get(message + "/reply?wait=20000ms").json(), "state", "cancelled"))
-                .as("the poll of the JavaScript client 0.8.0")
-                .isEqualTo("EXPIRED true");
     }
 
     @Test

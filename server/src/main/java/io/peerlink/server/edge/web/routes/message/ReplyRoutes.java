@@ -150,20 +150,7 @@ public final class ReplyRoutes {
     private static CompletableFuture<Reply> poll(Exchange exchange) {
         Duration wait = MessageRoutes.waitTime(exchange.query(), "wait", Duration.ZERO);
         return await(exchange, exchange.path("name"), MessageRoutes.sequence(exchange), Deadline.after(wait))
-                .thenApply(response -> {
-                    JsonObject body = toJson(response);
-                    // The JavaScript client 0.8.0 spells its wait like this, and takes the state from the flag. It
-                    // would answer
-                    // CANCELLED with the next poll, without a pause.
-                    if (response.getCancelled()
-                            && exchange.query()
-                                    .text("wait")
-                                    .filter("20000ms"::equals)
-                                    .isPresent()) {
-                        body.addProperty("state", "EXPIRED");
-                    }
-                    return Reply.ok(body);
-                });
+                .thenApply(response -> Reply.ok(toJson(response)));
     }
 
     private static CompletableFuture<AwaitReplyResponse> await(
