@@ -262,16 +262,16 @@ final class MalformedBytesIT {
                 Arguments.of("no such method", RawHttp2.callHeaders("/peerlink.v1.Router/Nothing")),
                 Arguments.of("no method at all", RawHttp2.callHeaders("/")),
                 Arguments.of("a path out of the tree", RawHttp2.callHeaders("/../../etc/passwd")),
-                Arguments.of("not gRPC", RawHttp2.callHeaders(SESSION, "raw", "text/html")),
+                Arguments.of("not gRPC", RawHttp2.callHeaders(SESSION, "localhost", "text/html")),
                 Arguments.of(
                         "a deadline of 1 ns",
-                        RawHttp2.callHeaders(SESSION, "raw", "application/grpc", "grpc-timeout", "1n")),
+                        RawHttp2.callHeaders(SESSION, "localhost", "application/grpc", "grpc-timeout", "1n")),
                 Arguments.of(
                         "a deadline that is none",
-                        RawHttp2.callHeaders(SESSION, "raw", "application/grpc", "grpc-timeout", "soon")),
+                        RawHttp2.callHeaders(SESSION, "localhost", "application/grpc", "grpc-timeout", "soon")),
                 Arguments.of(
                         "an unknown encoding",
-                        RawHttp2.callHeaders(SESSION, "raw", "application/grpc", "grpc-encoding", "rot13")));
+                        RawHttp2.callHeaders(SESSION, "localhost", "application/grpc", "grpc-encoding", "rot13")));
     }
 
     @ParameterizedTest(name = "{0}")

@@ -99,7 +99,7 @@ public final class RawHttp2 implements AutoCloseable {
 
     /** The headers of a call, encoded without any table (RFC 7541, section 6.2.2). */
     public static byte[] callHeaders(String path) {
-        return callHeaders(path, "raw", "application/grpc");
+        return callHeaders(path, "localhost", "application/grpc");
     }
 
     /** Like {@link #callHeaders(String)}. {@code further} holds alternating names and values. */

@@ -29,6 +29,7 @@ final class ChatAppIT {
     @RegisterExtension
     static final TestCluster CLUSTER = TestCluster.ofThree().withWeb().with("""
             access.issuers += { name = club, isolated = true, join-public-groups = true, manage-rooms = true
+              sends-per-minute = 0
               iss = "%s", sign-in { client-id = peerlink, label = "Club login" } }
             web.origins = ["*"]
             retention.history = 3650d
