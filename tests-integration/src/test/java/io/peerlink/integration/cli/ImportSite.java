@@ -108,7 +108,7 @@ final class ImportSite implements AutoCloseable {
                 old.backEnd,
                 exportClock,
                 "api",
-                Duration.ofDays(7),
+                old.backEnd.retention().join().byDefault(),
                 false,
                 line -> text.append(line).append('\n'),
                 notes::add);

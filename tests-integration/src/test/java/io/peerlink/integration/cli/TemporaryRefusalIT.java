@@ -149,6 +149,7 @@ final class TemporaryRefusalIT {
         }
         asker.post("/v1/queues", "{'name':'" + name + "-jobs','max_attempts':1}")
                 .expect(201);
+        asker.put("/v1/groups/" + name + "-jobs/invitations/" + name, "").expect(204);
         assertThat(user.post("/v1/groups/" + name + "-jobs/join", "").status()).isLessThan(300);
         return name + "-jobs";
     }

@@ -53,14 +53,15 @@ final class PersonalDataIT {
             PutGroupRequest.group ImportMessagesRequest.issuer ImportMessagesRequest.group ImportedMessage.in_reply_to
             PutImportMarksRequest.issuer ImportKey.name ImportKey.member Send.mentions Watch.channels ImportBlocksRequest.issuer
             ImportBlocksRequest.subject ImportBlocksRequest.blocked PutGroupRequest.pair_users SetFollowingRequest.conversation
-            EndSignInsRequest.id SignInRequest.Code.issuer""";
+            EndSignInsRequest.id SignInRequest.Code.issuer SignInRequest.Code.iss ImportRestrictionsRequest.issuer
+            ImportRestrictionsRequest.group ImportRestrictionsRequest.former_readers NameSecrets.issuer""";
 
-    /** The router accepts these only if they verify. */
+    /** The router accepts these only if they verify, or they are random secrets of an issuer. */
     private static final String CREDENTIALS = """
             Attach.invite_code Attach.public_key Attach.signature Attach.token RegisterRequest.invite_code
             RotateKeyRequest.new_public_key RotateKeyRequest.new_signature RotateKeyRequest.old_public_key
             RotateKeyRequest.old_signature SignInRequest.link SignInRequest.Code.code SignInRequest.Code.verifier
-            SignInRequest.Code.redirect_uri""";
+            SignInRequest.Code.redirect_uri SignInRequest.Code.invitation NameSecrets.secrets""";
 
     private enum Treatment {
         /** The export has it, and an erasure removes it. */

@@ -98,6 +98,9 @@ final class UserBoundariesIT {
                     .expect(201);
             app.second.post("/v1/queues", "{'name':'" + issuer + "-jobs'}").expect(201);
             app.first.post("/v1/groups/" + issuer + "-club/join", "").expect(204);
+            app.second
+                    .put("/v1/groups/" + issuer + "-jobs/invitations/" + name(app.first), "")
+                    .expect(204);
             app.first.post("/v1/queues/" + issuer + "-jobs/join", "").expect(204);
             String key = Base64.getEncoder().encodeToString(secret.getBytes(StandardCharsets.UTF_8));
             app.first

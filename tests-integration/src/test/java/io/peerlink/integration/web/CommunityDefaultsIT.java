@@ -82,9 +82,9 @@ final class CommunityDefaultsIT {
         user("pat").send("project", "the plan").expect(201);
         WebClient guest = user("gus");
 
-        assertThat(guest.get("/v1/peers?prefix=p").column("peers", "name")).containsExactly("pat");
-        assertThat(guest.get("/v1/peers?names=pat,pia").column("peers", "name")).containsExactly("pat");
-        guest.get("/v1/peers/pia").expect(404, "UNKNOWN_NAME");
+        assertThat(guest.get("/v1/peers?prefix=p").column("peers", "peer")).containsExactly("pat");
+        assertThat(guest.get("/v1/peers?names=pat,pia").column("peers", "peer")).containsExactly("pat");
+        guest.get("/v1/peers/pia/profile").expect(404, "UNKNOWN_NAME");
         assertThat(guest.post("/v1/search", "{'query':'plan'}").expect(200).body())
                 .contains("project/1");
         createChannel(guest, "mine").expect(403, "NOT_PERMITTED");
