@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { mentionsIn } from "../../../server/chat/src/model/mentions.js";
 import { People } from "../../../server/chat/src/model/people.js";
-import { channel, click, dialog, enter, go, message, profile, program, urls, user } from "./support.js";
+import { channel, click, dialog, enter, go, profile, program, urls, user } from "./support.js";
 
 const SEED = Number(process.env.SEED ?? 1);
 const MARKDOWN = { contentType: "text/markdown" };
@@ -65,14 +65,16 @@ test(`no script runs, no request leaves and nothing freezes (seed ${SEED})`, asy
   for (const contentType of ["image/svg+xml", "image/png", "text/html", "application/xhtml+xml"]) {
     await mal.send(room, svg, { contentType, headers: { filename: `../${ATTACK}\u202egnp.exe`, width: "1e9", height: "-1" } });
   }
-  await mal.send(room, "the end, [safe](https://example.com/a) and **unfinished\n```js\nlet a", MARKDOWN);
-  await message(page, "the end").locator("pre", { hasText: "let a" }).waitFor();
-  assert.equal(await page.getByRole("link", { name: "safe", exact: true }).getAttribute("href"), "https://example.com/a");
+  const { id } = await mal.send(room, "the end, [safe](https://example.com/a) and **unfinished\n```js\nlet a", MARKDOWN);
+  // A query by text or role runs on the page's thread. Over the whole room, it would cost more than the app's own work.
+  const last = page.locator(`[data-id="${id}"]`);
+  await last.locator("pre", { hasText: "let a" }).waitFor();
+  assert.equal(await last.getByRole("link", { name: "safe", exact: true }).getAttribute("href"), "https://example.com/a");
   const [saved] = await Promise.all([page.waitForEvent("download"), page.locator(".file").first().click()]);
   assert.doesNotMatch(saved.suggestedFilename(), /[/\u202e]/);
   await assertHarmless("the files");
 
-  await click(page, "2 members");
+  await click(page.locator(".bar"), "2 members");
   await dialog(page).getByRole("button", { name: /img src/ }).click();
   await page.getByRole("dialog", { name: "Profile" }).waitFor();
   await assertHarmless("the profile");
