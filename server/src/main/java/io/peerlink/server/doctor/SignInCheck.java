@@ -10,7 +10,6 @@ import io.peerlink.server.edge.auth.ProviderMetadata;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CompletionException;
 
 /** Checks the issuers that sign users in, and contacts their providers. */
 public final class SignInCheck {
@@ -68,15 +67,11 @@ public final class SignInCheck {
     private static List<Finding> probe(ServerConfig config, Issuer issuer, String name, String redirect) {
         ProviderMetadata provider;
         try {
-            provider =
-                    new ProviderClient(issuer, System::nanoTime).probe(redirect).join();
+            provider = new ProviderClient(issuer, System::nanoTime).probe(redirect);
         } catch (IOException e) {
             return List.of(
                     new Finding(Level.FAIL, SUBJECT, name + ": " + e.getMessage(), "correct client-secret-file"));
-        } catch (CompletionException e) {
-            if (!(e.getCause() instanceof ProviderException failure)) {
-                throw e;
-            }
+        } catch (ProviderException failure) {
             return List.of(failed(name, failure));
         }
         List<Finding> findings = new ArrayList<>();

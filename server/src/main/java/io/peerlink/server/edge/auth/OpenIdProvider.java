@@ -6,17 +6,18 @@ import io.peerlink.server.config.Issuer;
 import io.peerlink.server.config.JwtAlgorithm;
 import io.peerlink.server.edge.auth.ProviderException.Reason;
 import java.io.IOException;
+import java.net.URI;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
+import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs the authorization code flow with one issuer's provider. Every method fails with {@link ProviderException}. Thread-safe.
+ * Runs the authorization code flow with one issuer's provider. Every method blocks, and fails with {@link ProviderException}. Thread-safe.
  *
  * <p>The page keeps one secret, and the router keeps nothing. The PKCE verifier and the nonce are hashes of that secret and the issuer's
  * name. All providers share one redirect address, so the response's parameter {@code iss} must show that a code goes to the provider that
@@ -52,7 +53,7 @@ public final class OpenIdProvider {
     }
 
     /** Returns the address of the login page. */
-    public CompletableFuture<String> loginUrl(String redirectUri, String state, String secret) {
+    public String loginUrl(String redirectUri, String state, String secret) {
         String query = ProviderClient.form(
                 "response_type",
                 "code",
@@ -70,9 +71,8 @@ public final class OpenIdProvider {
                 base64(Signatures.sha256(ByteString.copyFromUtf8(derive("verifier", secret)))),
                 "code_challenge_method",
                 "S256");
-        return client.metadata()
-                .thenApply(known ->
-                        known.authorization() + (known.authorization().getRawQuery() == null ? "?" : "&") + query);
+        URI page = client.metadata().authorization();
+        return page + (page.getRawQuery() == null ? "?" : "&") + query;
     }
 
     /**
@@ -80,19 +80,16 @@ public final class OpenIdProvider {
      *
      * @param iss the response's parameter; empty if it has none
      */
-    public CompletableFuture<Identity> identify(
-            String code, String iss, String redirectUri, String secret, LongSupplier realMillis) {
-        return client.metadata()
-                .thenAccept(known -> requireOwnResponse(known, iss))
-                .thenCompose(own -> client.exchange(code, derive("verifier", secret), redirectUri))
-                .thenComposeAsync(
-                        tokens -> verify(tokens.get("id_token"))
-                                .thenApply(claims -> requireForThisSignIn(claims, secret, realMillis.getAsLong()))
-                                .thenCompose(claims -> complete(claims, tokens.get("access_token"))),
-                        work)
-                .thenApply(this::identity)
-                .exceptionallyCompose(
-                        failure -> CompletableFuture.failedFuture(ProviderException.of("its ID token", failure)));
+    public Identity identify(String code, String iss, String redirectUri, String secret, LongSupplier realMillis) {
+        requireOwnResponse(client.metadata(), iss);
+        Map<String, Object> tokens = client.exchange(code, derive("verifier", secret), redirectUri);
+        try {
+            JWTClaimsSet claims = verify(tokens.get("id_token"));
+            requireForThisSignIn(claims, secret, realMillis.getAsLong());
+            return identity(complete(claims, tokens.get("access_token")));
+        } catch (RuntimeException e) {
+            throw ProviderException.of("its ID token", e);
+        }
     }
 
     /** A single provider cannot be mixed up with another, so its pages need not pass the parameter on. */
@@ -106,7 +103,7 @@ public final class OpenIdProvider {
         }
     }
 
-    private CompletableFuture<JWTClaimsSet> verify(@Nullable Object idToken) {
+    private JWTClaimsSet verify(@Nullable Object idToken) {
         if (!(idToken instanceof String token)) {
             throw new ProviderException(Reason.UNAVAILABLE, "its token endpoint returned no ID token");
         }
@@ -115,11 +112,11 @@ public final class OpenIdProvider {
             throw new ProviderException(
                     Reason.MISCONFIGURED, "its ID token is signed with the client secret" + ProviderMetadata.NEEDS_KEY);
         }
-        return parsed.verify(ALGORITHMS, keys::find, work);
+        return parsed.verify(ALGORITHMS, keys::find, work).join();
     }
 
     /** Applies section 3.1.3.7 of OpenID Connect Core. */
-    private JWTClaimsSet requireForThisSignIn(JWTClaimsSet claims, String secret, long nowMs) {
+    private void requireForThisSignIn(JWTClaimsSet claims, String secret, long nowMs) {
         require(issuer.iss().equals(claims.getIssuer()), "is from another issuer");
         Object party = claims.getClaim("azp");
         require(
@@ -129,7 +126,6 @@ public final class OpenIdProvider {
         require(derive("nonce", secret).equals(claims.getClaim("nonce")), "has another nonce");
         require(claims.getSubject() != null && !claims.getSubject().isEmpty(), "has no subject");
         var _ = new JwtClaims(issuer, claims).expiresAtMs(nowMs);
-        return claims;
     }
 
     private static void require(boolean condition, String fault) {
@@ -139,7 +135,7 @@ public final class OpenIdProvider {
     }
 
     /** Many providers give a user's claims only at the user info endpoint. The address and its flag then both come from there. */
-    private CompletableFuture<Map<String, Object>> complete(JWTClaimsSet token, @Nullable Object accessToken) {
+    private Map<String, Object> complete(JWTClaimsSet token, @Nullable Object accessToken) {
         Map<String, Object> claims = token.getClaims();
         boolean hasUser = claims.get("name") != null || claims.get("email_verified") != null;
         boolean lacksFlag = claims.get("email_verified") == null
@@ -148,14 +144,13 @@ public final class OpenIdProvider {
                 && (claims.get("email") == null || claims.get("email_verified") == null);
         if ((hasUser && claims.get(issuer.nameClaim()) != null && !lacksFlag && !lacksDomain)
                 || !(accessToken instanceof String bearer)) {
-            return CompletableFuture.completedFuture(claims);
+            return claims;
         }
-        return client.userInfo(bearer).thenApply(found -> {
-            require(
-                    found.isEmpty() || token.getSubject().equals(found.get().get("sub")),
-                    "is for another user than the user info");
-            return found.filter(info -> info.get(issuer.nameClaim()) != null).orElse(claims);
-        });
+        Optional<Map<String, Object>> found = client.userInfo(bearer);
+        require(
+                found.isEmpty() || token.getSubject().equals(found.get().get("sub")),
+                "is for another user than the user info");
+        return found.filter(info -> info.get(issuer.nameClaim()) != null).orElse(claims);
     }
 
     private Identity identity(Map<String, Object> claims) {

@@ -5,7 +5,6 @@ import io.peerlink.server.config.Issuer;
 import io.peerlink.server.config.SignInSettings;
 import io.peerlink.server.edge.auth.ProviderException.Reason;
 import java.io.IOException;
-import java.net.URI;
 import java.net.URLEncoder;
 import java.net.http.HttpRequest;
 import java.nio.charset.StandardCharsets;
@@ -17,10 +16,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.StringJoiner;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** The HTTP calls to one OpenID Connect provider. None blocks, and each fails with {@link ProviderException}. Thread-safe. */
+/** The HTTP calls to one OpenID Connect provider. They fail with {@link ProviderException}. All but {@link #keySet} block. Thread-safe. */
 public final class ProviderClient {
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
     private static final Duration REFRESH_AFTER = Duration.ofMinutes(5);
@@ -48,19 +48,17 @@ public final class ProviderClient {
     }
 
     /** Succeeds if the provider is reachable, has the configured {@code iss}, serves usable keys, and does not refuse the client's credentials. */
-    public CompletableFuture<ProviderMetadata> probe(String redirectUri) {
-        return metadata()
-                .thenCompose(known -> step("its keys", keySet())
-                        .thenAccept(ProviderClient::requireUsableKey)
-                        .thenCompose(usable -> exchange("probe", "probe".repeat(10), redirectUri))
-                        .exceptionally(failure -> {
-                            ProviderException cause = ProviderException.of("the probe", failure);
-                            if (cause.reason() != Reason.REFUSED) {
-                                throw cause;
-                            }
-                            return Map.of();
-                        })
-                        .thenApply(answered -> known));
+    public ProviderMetadata probe(String redirectUri) {
+        ProviderMetadata known = metadata();
+        try {
+            requireUsableKey(await("its keys", keySet()));
+            var _ = exchange("probe", "probe".repeat(10), redirectUri);
+        } catch (ProviderException e) {
+            if (e.reason() != Reason.REFUSED) {
+                throw e;
+            }
+        }
+        return known;
     }
 
     private static void requireUsableKey(String keySet) {
@@ -73,33 +71,32 @@ public final class ProviderClient {
         }
     }
 
-    synchronized CompletableFuture<ProviderMetadata> metadata() {
+    ProviderMetadata metadata() {
+        return await(ProviderMetadata.location(iss).toString(), discover());
+    }
+
+    /** Concurrent sign-ins share one discovery. */
+    private synchronized CompletableFuture<ProviderMetadata> discover() {
         long now = nanoTime.getAsLong();
         if (discovery == null
                 || (discovery.isDone()
                         && now - discoveryStartedNanos
                                 >= (discovery.isCompletedExceptionally() ? RETRY_AFTER : REFRESH_AFTER).toNanos())) {
-            URI location = ProviderMetadata.location(iss);
             discoveryStartedNanos = now;
-            discovery = step(
-                    location.toString(),
-                    json(HttpRequest.newBuilder(location), Set.of(200, 404))
-                            .thenApply(document -> ProviderMetadata.parse(iss, document)));
+            discovery = json(HttpRequest.newBuilder(ProviderMetadata.location(iss)), Set.of(200, 404))
+                    .thenApply(document -> ProviderMetadata.parse(iss, document));
         }
         return discovery;
     }
 
     CompletableFuture<String> keySet() {
-        return metadata().thenCompose(known -> http.keySet(known.keys()));
+        return discover().thenCompose(known -> http.keySet(known.keys()));
     }
 
     /** Returns the token endpoint's response. */
-    CompletableFuture<Map<String, Object>> exchange(String code, String verifier, String redirectUri) {
-        return metadata()
-                .thenCompose(known -> step(
-                        "its token endpoint",
-                        json(tokenRequest(known, code, verifier, redirectUri), Set.of(200, 400, 401, 403))))
-                .thenApply(ProviderClient::requireGranted);
+    Map<String, Object> exchange(String code, String verifier, String redirectUri) {
+        HttpRequest.Builder request = tokenRequest(metadata(), code, verifier, redirectUri);
+        return requireGranted(await("its token endpoint", json(request, Set.of(200, 400, 401, 403))));
     }
 
     private HttpRequest.Builder tokenRequest(ProviderMetadata known, String code, String verifier, String redirectUri) {
@@ -142,20 +139,14 @@ public final class ProviderClient {
     }
 
     /** Returns the user's claims, or none if the provider has no such endpoint. */
-    CompletableFuture<Optional<Map<String, Object>>> userInfo(String accessToken) {
+    Optional<Map<String, Object>> userInfo(String accessToken) {
         if (!accessToken.matches("[!-~]{1,32768}")) {
-            return CompletableFuture.completedFuture(Optional.empty());
+            return Optional.empty();
         }
         return metadata()
-                .thenCompose(known -> known.userInfo()
-                        .map(url -> step(
-                                        "its user info endpoint",
-                                        json(
-                                                HttpRequest.newBuilder(url)
-                                                        .header("Authorization", "Bearer " + accessToken),
-                                                Set.of(200)))
-                                .thenApply(Optional::of))
-                        .orElseGet(() -> CompletableFuture.completedFuture(Optional.empty())));
+                .userInfo()
+                .map(url -> HttpRequest.newBuilder(url).header("Authorization", "Bearer " + accessToken))
+                .map(request -> await("its user info endpoint", json(request, Set.of(200))));
     }
 
     private CompletableFuture<Map<String, Object>> json(HttpRequest.Builder request, Set<Integer> statuses) {
@@ -179,9 +170,12 @@ public final class ProviderClient {
                 });
     }
 
-    private static <T> CompletableFuture<T> step(String name, CompletableFuture<T> call) {
-        return call.exceptionallyCompose(
-                failure -> CompletableFuture.failedFuture(ProviderException.of(name, failure)));
+    private static <T> T await(String step, CompletableFuture<T> call) {
+        try {
+            return call.join();
+        } catch (CompletionException e) {
+            throw ProviderException.of(step, e);
+        }
     }
 
     /** Encodes alternating names and values as a form or a query. */

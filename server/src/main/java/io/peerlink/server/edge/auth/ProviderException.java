@@ -39,13 +39,12 @@ public final class ProviderException extends RuntimeException {
             return new ProviderException(
                     jwt.isRetryable() ? Reason.UNAVAILABLE : Reason.REFUSED, step + ": " + jwt.getMessage());
         }
-        String detail =
+        String detail = switch (cause) {
+            case TimeoutException _ -> "no answer in time";
+            case ConnectException _ -> "cannot connect";
+            default ->
                 Objects.requireNonNullElse(cause.getMessage(), cause.getClass().getSimpleName());
-        if (cause instanceof TimeoutException) {
-            detail = "no answer in time";
-        } else if (cause instanceof ConnectException) {
-            detail = "cannot connect";
-        }
+        };
         return new ProviderException(Reason.UNAVAILABLE, step + ": " + printable(detail));
     }
 

@@ -26,7 +26,6 @@ import java.net.SocketAddress;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
@@ -35,12 +34,14 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Starts and finishes sign-ins through the issuers' providers. No thread waits for a provider. Thread-safe. */
+/** Starts and finishes sign-ins through the issuers' providers. Each call blocks a virtual thread of its own. Thread-safe. */
 final class ProviderSignIn {
     private static final Logger LOGGER = LoggerFactory.getLogger(ProviderSignIn.class);
 
     private static final int TEXT_LENGTH_MAX = 4_096;
     private static final int WAITING_MAX = 100;
+    private static final Executor THREADS =
+            task -> Thread.ofVirtual().name("provider-sign-in").start(task);
 
     private final ServerConfig config;
     private final SignInGrants grants;
@@ -87,9 +88,10 @@ final class ProviderSignIn {
         StartSignInResponse.Builder response =
                 StartSignInResponse.newBuilder().setState(grants.newSecret()).setVerifier(grants.newSecret());
         return ask(
-                        request.getIssuer(),
-                        () -> provider.loginUrl(request.getRedirectUri(), response.getState(), response.getVerifier()))
-                .thenApply(url -> response.setUrl(url).build());
+                request.getIssuer(),
+                () -> response.setUrl(provider.loginUrl(
+                                request.getRedirectUri(), response.getState(), response.getVerifier()))
+                        .build());
     }
 
     CompletableFuture<SignInResponse> finish(SignInRequest request, @Nullable SocketAddress remote) {
@@ -104,22 +106,14 @@ final class ProviderSignIn {
         }
         grants.admit(remote);
         return grants.limited(
-                        remote,
-                        () -> identify(provider, code, key)
-                                .thenComposeAsync(
-                                        identity -> issuers.named(identity.user(), work)
-                                                .thenCompose(user -> signIn(issuer, identity, user, request, key)),
-                                        work))
-                .thenApply(response -> {
-                    answered.put(key, response);
-                    identified.invalidate(key);
-                    return response;
-                });
+                remote,
+                () -> identify(provider, code, key)
+                        .thenApplyAsync(identity -> signIn(issuer, identity, request, key), THREADS));
     }
 
-    /** Reads the account first, so that a stranger writes nothing to the log. */
-    private CompletableFuture<SignInResponse> signIn(
-            Issuer issuer, OpenIdProvider.Identity identity, VerifiedJwt user, SignInRequest request, String key) {
+    /** Reads the account first, so that a user who is not admitted writes nothing to the log. */
+    private SignInResponse signIn(Issuer issuer, OpenIdProvider.Identity identity, SignInRequest request, String key) {
+        VerifiedJwt user = onWorker(() -> issuers.named(identity.user(), work)).join();
         SignInMapper.Grant grant = new SignInMapper.Grant(
                 issuer,
                 user.holder().peer(),
@@ -128,25 +122,29 @@ final class ProviderSignIn {
                 issuer.provider().orElseThrow().lifetime(),
                 request.getLabel(),
                 identity.displayName());
-        return reads.awaitReadIndex()
-                .thenApplyAsync(
-                        passed -> reads.read(view -> {
-                            Optional<StateView.JwtOwner> owner = view.jwtOwner(grant.peer());
-                            if (user.unverified()
-                                    && owner.filter(user::isBoundBy).isEmpty()) {
-                                throw unverified(issuer, identity.doubt());
-                            }
-                            Optional<LinkSecret> invitation = owner.isEmpty()
-                                    ? admitNew(
-                                            view,
-                                            issuer,
-                                            user,
-                                            request.getCode().getInvitation())
-                                    : Optional.empty();
-                            return SignInMapper.admit(grant, user, invitation, config);
-                        }),
-                        work)
-                .thenCompose(command -> grants.submit(grant, command));
+        reads.awaitReadIndex().join();
+        Optional<LinkSecret> invitation = onWorker(() -> reads.read(view ->
+                admit(view, issuer, user, identity.doubt(), request.getCode().getInvitation())));
+        SignInResponse response = grants.submit(grant, SignInMapper.admit(grant, user, invitation, config))
+                .join();
+        answered.put(key, response);
+        identified.invalidate(key);
+        return response;
+    }
+
+    /** A read of RocksDB would pin a carrier thread, which Ratis's virtual threads need. */
+    private <T> T onWorker(Supplier<T> read) {
+        return CompletableFuture.supplyAsync(read, work).join();
+    }
+
+    /** Throws unless the user may sign in, and returns the invitation that this uses. */
+    private Optional<LinkSecret> admit(
+            StateView view, Issuer issuer, VerifiedJwt user, String doubt, String invitation) {
+        Optional<StateView.JwtOwner> owner = view.jwtOwner(user.holder().peer());
+        if (user.unverified() && owner.filter(user::isBoundBy).isEmpty()) {
+            throw unverified(issuer, doubt);
+        }
+        return owner.isEmpty() ? admitNew(view, issuer, user, invitation) : Optional.empty();
     }
 
     /** Throws unless the user may get an account, and returns the invitation that this uses. */
@@ -198,19 +196,14 @@ final class ProviderSignIn {
                 .anyMatch(text -> text.isEmpty() || text.length() > TEXT_LENGTH_MAX)) {
             throw SignInGrants.refusal();
         }
-        CompletableFuture<OpenIdProvider.Identity> identity = identified.get(
-                key,
-                any -> ask(
-                                code.getIssuer(),
-                                () -> provider.identify(
-                                        code.getCode(),
-                                        code.getIss(),
-                                        code.getRedirectUri(),
-                                        code.getVerifier(),
-                                        clock::realMillis))
-                        .thenApply(found -> new OpenIdProvider.Identity(
-                                found.user(), SignInMapper.providedName(found.displayName()), found.doubt())));
-        return identity.whenComplete((found, failure) -> {
+        Supplier<OpenIdProvider.Identity> exchange = () -> {
+            OpenIdProvider.Identity found = provider.identify(
+                    code.getCode(), code.getIss(), code.getRedirectUri(), code.getVerifier(), clock::realMillis);
+            return new OpenIdProvider.Identity(
+                    found.user(), SignInMapper.providedName(found.displayName()), found.doubt());
+        };
+        CompletableFuture<OpenIdProvider.Identity> identity = identified.get(key, _ -> ask(code.getIssuer(), exchange));
+        return identity.whenComplete((_, failure) -> {
             if (failure != null) {
                 identified.asMap().remove(key, identity);
             }
@@ -218,22 +211,24 @@ final class ProviderSignIn {
     }
 
     /** Bounds the calls that wait for providers, and translates their failures. */
-    private <T> CompletableFuture<T> ask(String issuer, Supplier<CompletableFuture<T>> call) {
+    private <T> CompletableFuture<T> ask(String issuer, Supplier<T> call) {
         if (!waiting.tryAcquire()) {
             throw new RouterException(
                     ErrorCode.OVERLOADED, "too many sign-ins are waiting for a provider", "retry shortly");
         }
-        return CompletableFuture.completedFuture(call)
-                .thenCompose(Supplier::get)
-                .whenComplete((result, failure) -> waiting.release())
-                .exceptionallyCompose(failure -> CompletableFuture.failedFuture(translate(issuer, failure)));
+        Supplier<T> translated = () -> {
+            try {
+                return call.get();
+            } catch (ProviderException e) {
+                throw translate(issuer, e);
+            } finally {
+                waiting.release();
+            }
+        };
+        return CompletableFuture.supplyAsync(translated, THREADS);
     }
 
-    private Throwable translate(String issuer, Throwable failure) {
-        Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
-        if (!(cause instanceof ProviderException provider)) {
-            return failure;
-        }
+    private RouterException translate(String issuer, ProviderException provider) {
         log(issuer, String.valueOf(provider.getMessage()));
         return switch (provider.reason()) {
             case REFUSED -> SignInGrants.refusal();
