@@ -1,16 +1,13 @@
 package io.peerlink.server.edge.query;
 
-import com.google.protobuf.CodedInputStream;
-import com.google.protobuf.CodedOutputStream;
+import com.google.protobuf.InvalidProtocolBufferException;
 import io.peerlink.protocol.v1.ErrorCode;
 import io.peerlink.protocol.v1.SearchMessagesRequest;
+import io.peerlink.search.v1.Cursor;
 import io.peerlink.server.edge.protocol.RequestMapper;
 import io.peerlink.server.edge.protocol.RouterException;
 import io.peerlink.statemachine.Conversations;
 import io.peerlink.statemachine.SearchView.Position;
-import java.io.ByteArrayOutputStream;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.HashSet;
@@ -29,66 +26,55 @@ record SearchCursor(long epoch, boolean omitted, List<Position> positions) {
     static final int CONVERSATIONS_MAX = 1_000;
     static final int LENGTH_MAX = 200_000;
 
-    private static final int VERSION = 1;
     /** Stands for the caller's own name in the id of a direct conversation. */
     private static final String DIRECT = "~";
 
     String encode(String caller, SearchMessagesRequest request) {
-        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        CodedOutputStream out = CodedOutputStream.newInstance(bytes);
-        try {
-            out.writeUInt32NoTag(VERSION);
-            out.writeFixed32NoTag(fingerprint(caller, request));
-            out.writeInt64NoTag(epoch);
-            out.writeBoolNoTag(omitted);
-            out.writeUInt32NoTag(positions.size());
-            for (Position position : positions) {
-                out.writeStringNoTag(Conversations.otherSide(position.conversation(), caller)
-                        .map(other -> DIRECT + other)
-                        .orElse(position.conversation()));
-                out.writeInt64NoTag(position.sequence());
-                out.writeInt64NoTag(position.atMs());
-            }
-            out.flush();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
+        Cursor.Builder cursor = Cursor.newBuilder()
+                .setFingerprint(fingerprint(caller, request))
+                .setEpoch(epoch)
+                .setOmitted(omitted);
+        for (Position position : positions) {
+            cursor.addPositionsBuilder()
+                    .setConversation(Conversations.otherSide(position.conversation(), caller)
+                            .map(other -> DIRECT + other)
+                            .orElse(position.conversation()))
+                    .setSequence(position.sequence())
+                    .setAtMs(position.atMs());
         }
-        return Base64.getUrlEncoder().withoutPadding().encodeToString(bytes.toByteArray());
+        return Base64.getUrlEncoder()
+                .withoutPadding()
+                .encodeToString(cursor.build().toByteArray());
     }
 
     /** Reads the request's cursor. Throws {@link RouterException} if it is malformed or belongs to another search. */
     static SearchCursor decode(String caller, SearchMessagesRequest request) {
+        Cursor cursor;
         try {
-            CodedInputStream in =
-                    CodedInputStream.newInstance(Base64.getUrlDecoder().decode(request.getCursor()));
-            require(in.readUInt32() == VERSION);
-            int fingerprint = in.readFixed32();
-            SearchCursor cursor = new SearchCursor(in.readInt64(), in.readBool(), positions(caller, in));
-            require(in.isAtEnd());
-            if (fingerprint != fingerprint(caller, request)) {
-                throw new RouterException(
-                        ErrorCode.BAD_ID,
-                        "the cursor belongs to another search",
-                        "repeat the query, the conversations and the sender of the first page, or omit the cursor");
-            }
-            return cursor;
-        } catch (IOException | IllegalArgumentException e) {
+            cursor = Cursor.parseFrom(Base64.getUrlDecoder().decode(request.getCursor()));
+        } catch (InvalidProtocolBufferException | IllegalArgumentException e) {
             throw PageCursors.malformed();
         }
+        List<Position> positions = positions(caller, cursor);
+        if (cursor.getFingerprint() != fingerprint(caller, request)) {
+            throw new RouterException(
+                    ErrorCode.BAD_ID,
+                    "the cursor belongs to another search",
+                    "repeat the query, the conversations and the sender of the first page, or omit the cursor");
+        }
+        return new SearchCursor(cursor.getEpoch(), cursor.getOmitted(), positions);
     }
 
-    private static List<Position> positions(String caller, CodedInputStream in) throws IOException {
-        int count = in.readUInt32();
-        require(count > 0 && count <= CONVERSATIONS_MAX);
-        List<Position> positions = new ArrayList<>(count);
+    private static List<Position> positions(String caller, Cursor cursor) {
+        require(cursor.getPositionsCount() > 0 && cursor.getPositionsCount() <= CONVERSATIONS_MAX);
+        List<Position> positions = new ArrayList<>();
         Set<String> seen = new HashSet<>();
-        for (int i = 0; i < count; i++) {
-            String name = in.readString();
+        for (Cursor.Position position : cursor.getPositionsList()) {
+            String name = position.getConversation();
             String conversation = RequestMapper.conversation(name.startsWith(DIRECT) ? caller + name : name)
                     .orElseThrow(PageCursors::malformed);
-            Position position = new Position(conversation, in.readInt64(), in.readInt64());
-            require(position.sequence() >= 0 && seen.add(conversation));
-            positions.add(position);
+            require(position.getSequence() >= 0 && seen.add(conversation));
+            positions.add(new Position(conversation, position.getSequence(), position.getAtMs()));
         }
         return positions;
     }
