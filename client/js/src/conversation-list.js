@@ -1,5 +1,4 @@
-import { Observed } from "./live/observed.js";
-import { Reads } from "./live/reads.js";
+import { LiveList } from "./live/list.js";
 import { isApart, maxBodyOf, positive } from "./options.js";
 import { previewOf } from "./preview.js";
 import { reportUnknown } from "./unknown-options.js";
@@ -51,11 +50,8 @@ export class ConversationList {
   #bodies;
   /** @type {{threads?: "apart"}} */
   #counting;
-  #reads;
-  #unfollow;
-  #refreshTimer;
-  /** @type {Observed<ConversationItem>} */
-  #observed;
+  /** @type {LiveList<ConversationItem>} */
+  #live;
   /** @type {Map<string, Row>} by id, in the routers' order */
   #rows = new Map();
   /** @type {string | undefined} where the list continues */
@@ -74,35 +70,29 @@ export class ConversationList {
    */
   constructor(host, { pageSize = 50, refreshMs = 60_000, maxBody, threads, ...unknown }) {
     reportUnknown("conversationList", unknown);
-    positive("refreshMs", refreshMs);
     this.#host = host;
     this.#bodies = maxBodyOf(maxBody) === undefined ? {} : { max_body: maxBody };
     this.#counting = isApart(threads) ? { threads } : {};
     this.#pageSize = positive("pageSize", pageSize, 1_000);
-    this.#observed = new Observed({
-      items: () => [...this.#rows.values()].map(({ item }) => item).sort((a, b) => timeOf(b) - timeOf(a)),
-      status: () => [this.loaded, this.hasMore, this.error?.code],
-      notify: host.notify,
-    });
-    this.#reads = new Reads({ catchUp: () => this.#catchUp(), ended: () => this.#observed.changed() });
     const reread = this.#reread.bind(this);
-    this.#unfollow = host.live.add({
-      follows: () => true,
-      maxBody,
-      message: (message) => this.#addMessage(message),
-      read: (mark) => this.#addReadMark(mark),
-      changed: reread,
-      retracted: reread,
-      muteChanged: reread,
-      missed: () => void this.refresh(),
-      close: () => this.close(),
+    this.#live = new LiveList(host, this, {
+      refreshMs,
+      items: () => [...this.#rows.values()].map(({ item }) => item).sort((a, b) => timeOf(b) - timeOf(a)),
+      catchUp: () => this.#catchUp(),
+      events: {
+        maxBody,
+        message: (message) => this.#addMessage(message),
+        read: (mark) => this.#addReadMark(mark),
+        changed: reread,
+        retracted: reread,
+        muteChanged: reread,
+      },
     });
-    this.#refreshTimer = setInterval(() => this.refresh(), refreshMs);
   }
 
   /** The loaded conversations, most recently active first. The array is replaced only when an item or another property changes. */
   get items() {
-    return this.#observed.items;
+    return this.#live.observed.items;
   }
 
   get loaded() {
@@ -115,18 +105,18 @@ export class ConversationList {
 
   /** Why the last read failed. The methods that read set it instead of rejecting. */
   get error() {
-    return this.#reads.error;
+    return this.#live.reads.error;
   }
 
   /**
    * Calls the listener with the current items, and again after changes of the items or the other properties. Returns its undo.
    * @type {(listener: (items: readonly ConversationItem[]) => unknown) => () => void}
    */
-  subscribe = (listener) => this.#observed.subscribe(listener);
+  subscribe = (listener) => this.#live.observed.subscribe(listener);
 
   async loadMore() {
     if (!this.hasMore) return;
-    await this.#reads.page("more", async () => {
+    await this.#live.reads.page("more", async () => {
       if (!this.hasMore) return;
       const { conversations, cursor } = await this.#host.http.conversations({ after: this.#cursor, limit: this.#pageSize, ...this.#bodies, ...this.#counting });
       const page = conversations.map(rowOf);
@@ -139,14 +129,11 @@ export class ConversationList {
   /** Reads all loaded conversations again. */
   refresh() {
     this.#readBackTo = Math.min(this.#readBackTo, this.#loadedTo);
-    return this.#reads.catchUp();
+    return this.#live.reads.catchUp();
   }
 
   close() {
-    this.#unfollow();
-    this.#observed.close();
-    this.#reads.close();
-    clearInterval(this.#refreshTimer);
+    this.#live.close();
   }
 
   /**
@@ -194,7 +181,7 @@ export class ConversationList {
   #update(row) {
     this.#rows.set(row.item.key, row);
     this.#overtaken.add(row.item.key);
-    this.#observed.changed();
+    this.#live.observed.changed();
   }
 
   /**
@@ -205,7 +192,7 @@ export class ConversationList {
     const row = this.#rows.get(conversation);
     if (row) this.#readBackTo = Math.min(this.#readBackTo, timeOf(row.item));
     else this.#overtaken.add(conversation);
-    this.#reads.catchUpSoon();
+    this.#live.reads.catchUpSoon();
   }
 
   async #catchUp() {

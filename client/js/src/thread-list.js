@@ -1,5 +1,4 @@
-import { Observed } from "./live/observed.js";
-import { Reads } from "./live/reads.js";
+import { LiveList } from "./live/list.js";
 import { positive } from "./options.js";
 import { previewOf } from "./preview.js";
 import { reportUnknown } from "./unknown-options.js";
@@ -36,11 +35,8 @@ export class ThreadList {
   #host;
   #pageSize;
   #wanted;
-  #reads;
-  #unfollow;
-  #refreshTimer;
-  /** @type {Observed<ThreadItem>} */
-  #observed;
+  /** @type {LiveList<ThreadItem>} */
+  #live;
   /** @type {Map<string, ThreadItem> | undefined} by key, in the routers' order */
   #items;
   #hasMore = false;
@@ -52,33 +48,23 @@ export class ThreadList {
    */
   constructor(host, { pageSize = 25, refreshMs = 60_000, ...unknown }) {
     reportUnknown("threadList", unknown);
-    positive("refreshMs", refreshMs);
     this.#host = host;
     this.#wanted = this.#pageSize = positive("pageSize", pageSize, 1_000);
-    this.#observed = new Observed({
-      items: () => [...(this.#items?.values() ?? [])],
-      status: () => [this.loaded, this.hasMore, this.error?.code],
-      notify: host.notify,
-    });
-    this.#reads = new Reads({ catchUp: () => this.#read(), ended: () => this.#observed.changed() });
     // An edit, a retraction or the end of a membership can change a listed thread.
     const changed = (/** @type {string} */ conversation) => {
-      if (this.items.some((item) => item.conversation === conversation)) this.#reads.catchUpSoon();
+      if (this.items.some((item) => item.conversation === conversation)) this.#live.reads.catchUpSoon();
     };
-    this.#unfollow = host.live.add({
-      follows: () => true,
-      threadsChanged: () => this.#reads.catchUpSoon(),
-      changed,
-      retracted: changed,
-      missed: () => void this.refresh(),
-      close: () => this.close(),
+    this.#live = new LiveList(host, this, {
+      refreshMs,
+      items: () => [...(this.#items?.values() ?? [])],
+      catchUp: () => this.#read(),
+      events: { threadsChanged: () => this.#live.reads.catchUpSoon(), changed, retracted: changed },
     });
-    this.#refreshTimer = setInterval(() => this.refresh(), refreshMs);
   }
 
   /** The loaded threads, unread ones first. The array is replaced only when an item or another property changes. */
   get items() {
-    return this.#observed.items;
+    return this.#live.observed.items;
   }
 
   get loaded() {
@@ -91,14 +77,14 @@ export class ThreadList {
 
   /** Why the last read failed. The methods that read set it instead of rejecting. */
   get error() {
-    return this.#reads.error;
+    return this.#live.reads.error;
   }
 
   /**
    * Calls the listener with the current items, and again after changes of the items or the other properties. Returns its undo.
    * @type {(listener: (items: readonly ThreadItem[]) => unknown) => () => void}
    */
-  subscribe = (listener) => this.#observed.subscribe(listener);
+  subscribe = (listener) => this.#live.observed.subscribe(listener);
 
   async loadMore() {
     if (!this.hasMore) return;
@@ -108,14 +94,11 @@ export class ThreadList {
 
   /** Reads all loaded threads again. */
   refresh() {
-    return this.#reads.catchUp();
+    return this.#live.reads.catchUp();
   }
 
   close() {
-    this.#unfollow();
-    this.#observed.close();
-    this.#reads.close();
-    clearInterval(this.#refreshTimer);
+    this.#live.close();
   }
 
   async #read() {
@@ -139,12 +122,11 @@ export class ThreadList {
   }
 
   /**
-   * Returns the known item if nothing changed, so that a view can keep its rendering.
    * @param {import("./results.js").ThreadInfo} json
    * @returns {ThreadItem}
    */
   #itemOf({ conversation, thread, ...json }) {
-    const item = {
+    return {
       key: `${conversation}/${thread}`,
       conversation,
       name: conversation.split("~").find((name) => name !== this.#host.self) ?? this.#host.self,
@@ -157,7 +139,5 @@ export class ThreadList {
       firstUnread: json.first_unread ?? undefined,
       unreadIsMinimum: json.unread_is_minimum,
     };
-    const known = this.#items?.get(item.key);
-    return known && JSON.stringify(known) === JSON.stringify(item) ? known : item;
   }
 }

@@ -24,14 +24,15 @@ public final class StandardStreams {
         return Boolean.getBoolean("peerlink.stderr.terminal");
     }
 
-    /** Throws if a write to standard output failed, for example on a closed pipe or a full disk. {@code PrintStream} hides such errors. */
+    /** Like {@link #requireOutput(String)}, for a command that prints messages before it acknowledges them. */
     public static void requireOutput() {
+        requireOutput("the remaining messages were not acknowledged and will be redelivered");
+    }
+
+    /** Throws if a write to standard output failed, for example on a closed pipe or a full disk. {@code PrintStream} hides such errors. */
+    public static void requireOutput(String hint) {
         if (System.out.checkError()) {
-            throw new CliException(
-                    ExitCode.FAILED,
-                    "OUTPUT_LOST",
-                    "cannot write to standard output",
-                    "the remaining messages were not acknowledged and will be redelivered");
+            throw new CliException(ExitCode.FAILED, "OUTPUT_LOST", "cannot write to standard output", hint);
         }
     }
 }

@@ -6,6 +6,7 @@ import io.peerlink.cli.files.OwnerOnly;
 import io.peerlink.cli.output.OutputFormat;
 import io.peerlink.cli.output.Printer;
 import io.peerlink.cli.output.SignInTables;
+import io.peerlink.cli.output.StandardStreams;
 import io.peerlink.cli.transfer.links.AddressBook;
 import io.peerlink.cli.transfer.links.LinkCsv;
 import io.peerlink.client.Page;
@@ -86,7 +87,7 @@ final class AllLinksOptions {
                 } else {
                     csv.append(links, System.out);
                 }
-                requireOutput();
+                StandardStreams.requireOutput("repeat the command, which creates new links");
             });
         }
         report();
@@ -104,16 +105,6 @@ final class AllLinksOptions {
                     .count();
             cursor = page.cursor();
         } while (!cursor.isEmpty());
-    }
-
-    private static void requireOutput() {
-        if (System.out.checkError()) {
-            throw new CliException(
-                    ExitCode.FAILED,
-                    "OUTPUT_LOST",
-                    "cannot write to standard output",
-                    "repeat the command, which creates new links");
-        }
     }
 
     /** The temporary file exists before the first link does, so an unusable path creates no link. */

@@ -4,6 +4,7 @@ import io.peerlink.cli.error.CliException;
 import io.peerlink.cli.error.ExitCode;
 import io.peerlink.cli.exec.StopSignal;
 import io.peerlink.cli.output.Printer;
+import io.peerlink.cli.output.StandardStreams;
 import io.peerlink.cli.transfer.export.IssuerExport;
 import io.peerlink.client.BackEnd;
 import io.peerlink.client.ErrorCode;
@@ -101,13 +102,7 @@ final class IssuerExportOptions {
                 follow,
                 line -> {
                     out.print(Printer.line(line) + "\n");
-                    if (out.checkError()) {
-                        throw new CliException(
-                                ExitCode.FAILED,
-                                "OUTPUT_LOST",
-                                "cannot write to standard output",
-                                "with --state, the next run continues at this line");
-                    }
+                    StandardStreams.requireOutput("with --state, the next run continues at this line");
                 },
                 System.err::println);
     }

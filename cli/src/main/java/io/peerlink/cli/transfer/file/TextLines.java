@@ -2,7 +2,6 @@ package io.peerlink.cli.transfer.file;
 
 import io.peerlink.text.UserText;
 import java.io.BufferedInputStream;
-import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
@@ -37,7 +36,7 @@ public final class TextLines {
         InputStream input = new BufferedInputStream(file, BUFFER);
         byte[] start = peek(input);
         if (start.length >= 2 && start[0] == 0x1f && start[1] == (byte) 0x8b) {
-            input = new BufferedInputStream(new GZIPInputStream(alwaysAvailable(input), BUFFER), BUFFER);
+            input = new BufferedInputStream(new GZIPInputStream(input, BUFFER), BUFFER);
             start = peek(input);
         }
         charset = UserText.detect(start);
@@ -61,16 +60,6 @@ public final class TextLines {
         byte[] start = input.readNBytes(4);
         input.reset();
         return start;
-    }
-
-    /** GZIPInputStream silently ends between two members of a file if a pipe has no bytes ready at that moment. */
-    private static InputStream alwaysAvailable(InputStream input) {
-        return new FilterInputStream(input) {
-            @Override
-            public int available() {
-                return 1;
-            }
-        };
     }
 
     /** Returns the number of the line that was last read, or that is being read. */
