@@ -64,7 +64,7 @@ final class ConversationNames {
     private static <T> CompletableFuture<T> ifUnknown(
             CompletableFuture<T> first, Supplier<CompletableFuture<T>> second) {
         CompletableFuture<T> result = new CompletableFuture<>();
-        first.whenComplete((ignored, refusal) -> (isUnknown(refusal) ? second.get() : first)
+        first.whenComplete((_, refusal) -> (isUnknown(refusal) ? second.get() : first)
                 .whenComplete((value, failure) -> {
                     if (failure == null) {
                         result.complete(value);

@@ -54,7 +54,7 @@ public record JobStatus(
     public Optional<String> worker() {
         return history.isEmpty()
                 ? Optional.empty()
-                : Optional.of(history.get(history.size() - 1).worker());
+                : Optional.of(history.getLast().worker());
     }
 
     /** The state of a job. */

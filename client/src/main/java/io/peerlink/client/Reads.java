@@ -77,7 +77,7 @@ final class Reads {
             MessageId id, GetStatusRequest request, GetStatusResponse page, List<MessageStatus.RecipientStatus> items) {
         page.getRecipientsList().forEach(recipient -> items.add(ViewMapper.recipient(recipient)));
         if (hasNextPage(page.getMore(), page.getRecipientsCount())) {
-            String last = items.get(items.size() - 1).peer();
+            String last = items.getLast().peer();
             return status(id, request.toBuilder().setAfterPeer(last).build(), items);
         }
         return CompletableFuture.completedFuture(ViewMapper.status(id, page, items));
@@ -243,7 +243,7 @@ final class Reads {
         return fetch.apply(after).thenCompose(page -> {
             items.addAll(page.items());
             if (hasNextPage(page.more(), page.items().size())) {
-                return pages(name.apply(items.get(items.size() - 1)), fetch, name, items);
+                return pages(name.apply(items.getLast()), fetch, name, items);
             }
             return CompletableFuture.completedFuture(List.copyOf(items));
         });

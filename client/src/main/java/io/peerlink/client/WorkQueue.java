@@ -232,12 +232,7 @@ public final class WorkQueue {
             boolean more = page.getMore() && !letters.isEmpty();
             return new Page<>(
                     letters,
-                    more
-                            ? Long.toString(letters.get(letters.size() - 1)
-                                    .message()
-                                    .id()
-                                    .sequence())
-                            : "");
+                    more ? Long.toString(letters.getLast().message().id().sequence()) : "");
         });
     }
 

@@ -41,7 +41,7 @@ final class ConfigMain {
             return EXIT_USAGE;
         }
         Optional<Path> file =
-                rest.size() == 1 ? Container.mountedFile(environment) : Optional.of(Path.of(rest.get(rest.size() - 1)));
+                rest.size() == 1 ? Container.mountedFile(environment) : Optional.of(Path.of(rest.getLast()));
         try {
             if (check) {
                 file = rest.size() == 1 ? StartArguments.defaultFile(environment) : file;

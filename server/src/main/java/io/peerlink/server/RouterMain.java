@@ -105,11 +105,11 @@ public final class RouterMain {
                             "shutdown"));
             Optional<Container> container = Container.of(System.getenv());
             Optional<String> token = container
-                    .filter(any -> config.needsOperator())
-                    .map(any -> server.addLocalOperator(config.clusterId(), !isOpenForDevelopment(config)));
+                    .filter(_ -> config.needsOperator())
+                    .map(_ -> server.addLocalOperator(config.clusterId(), !isOpenForDevelopment(config)));
             container.ifPresent(found -> ContainerAccess.publish(found, config, token));
             if (!RouterLogging.JSON) {
-                printAddresses(config, token.filter(any -> isOpenForDevelopment(config)));
+                printAddresses(config, token.filter(_ -> isOpenForDevelopment(config)));
             }
         } catch (StartRefusedException e) {
             reportFailure("error: START_REFUSED " + e.getMessage());

@@ -29,8 +29,7 @@ final class StartArguments {
         if (arguments.equals(List.of("dev"))) {
             return Optional.of(ConfigLoader.load(Optional.empty(), withDevelopmentDefaults(environment)));
         }
-        boolean join =
-                arguments.size() > 1 && arguments.get(arguments.size() - 1).equals(JOIN);
+        boolean join = arguments.size() > 1 && arguments.getLast().equals(JOIN);
         List<String> rest = arguments.subList(0, arguments.size() - (join ? 1 : 0));
         if (rest.equals(List.of("start"))) {
             return Optional.of(ConfigLoader.load(defaultFile(environment), environment));

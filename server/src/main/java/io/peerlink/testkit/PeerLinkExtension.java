@@ -48,7 +48,7 @@ public final class PeerLinkExtension implements ParameterResolver, AfterEachCall
     @Override
     public TestRouter resolveParameter(ParameterContext parameter, ExtensionContext context) {
         return context.getStore(NAMESPACE)
-                .getOrComputeIfAbsent(TestRouter.class, any -> TestRouter.start(settings), TestRouter.class);
+                .getOrComputeIfAbsent(TestRouter.class, _ -> TestRouter.start(settings), TestRouter.class);
     }
 
     @Override

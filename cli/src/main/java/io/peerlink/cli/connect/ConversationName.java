@@ -48,7 +48,7 @@ public final class ConversationName {
             if (messages.isEmpty()) {
                 throw new CliException(ExitCode.NOT_FOUND, "UNKNOWN_MESSAGE", "no messages in " + conversation, "");
             }
-            return messages.get(messages.size() - 1).id();
+            return messages.getLast().id();
         });
     }
 }

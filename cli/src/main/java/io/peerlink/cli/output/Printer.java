@@ -194,84 +194,86 @@ public final class Printer {
     static JsonObject json(OutputEvent event) {
         JsonObject object = new JsonObject();
         object.addProperty("type", event.type().json());
-        if (event instanceof Received received) {
-            object.addProperty("id", received.id().toString());
-            object.addProperty("sender", received.sender());
-            received.group().ifPresent(group -> object.addProperty("group", group));
-            object.addProperty("sent_at", received.sentAt().toString());
-            if (received.encryption() != Encryption.NONE) {
-                object.addProperty("encryption", received.encryption().name());
+        switch (event) {
+            case Received received -> {
+                object.addProperty("id", received.id().toString());
+                object.addProperty("sender", received.sender());
+                received.group().ifPresent(group -> object.addProperty("group", group));
+                object.addProperty("sent_at", received.sentAt().toString());
+                if (received.encryption() != Encryption.NONE) {
+                    object.addProperty("encryption", received.encryption().name());
+                }
+                if (received.again()) {
+                    object.addProperty("again", true);
+                }
+                if (received.body().retracted()) {
+                    object.addProperty("retracted", true);
+                }
+                if (received.body().withheld()) {
+                    object.addProperty("withheld", true);
+                }
+                received.body().editedAt().ifPresent(at -> object.addProperty("edited_at", at.toString()));
+                received.body().headersAsJson().ifPresent(headers -> object.add("headers", headers));
+                received.body().inReplyTo().ifPresent(id -> object.addProperty("in_reply_to", id.toString()));
+                received.body().labels().addTo(object);
+                object.addProperty("content_type", received.body().contentType());
+                received.body().exactText().ifPresent(text -> object.addProperty("text", text));
+                received.body().base64().ifPresent(bytes -> object.addProperty("body_base64", bytes));
             }
-            if (received.again()) {
-                object.addProperty("again", true);
+            case Sent sent -> {
+                object.addProperty("id", sent.id().toString());
+                object.addProperty("to", sent.to());
+                object.addProperty("recipients", sent.recipients());
             }
-            if (received.body().retracted()) {
-                object.addProperty("retracted", true);
+            case StateChanged changed -> {
+                object.addProperty("id", changed.id().toString());
+                object.addProperty("peer", changed.peer());
+                object.addProperty("at", changed.at().toString());
+                changed.failure().ifPresent(failure -> {
+                    object.addProperty("reason", failure.reason());
+                    object.addProperty("attempts", failure.attempts());
+                });
+                if (changed.job()) {
+                    object.addProperty("job", true);
+                }
             }
-            if (received.body().withheld()) {
-                object.addProperty("withheld", true);
+            case Handled handled -> {
+                object.addProperty("id", handled.id().toString());
+                object.addProperty("attempt", handled.attempt());
+                if (!handled.reason().isEmpty()) {
+                    object.addProperty("reason", handled.reason());
+                }
             }
-            received.body().editedAt().ifPresent(at -> object.addProperty("edited_at", at.toString()));
-            received.body().headersAsJson().ifPresent(headers -> object.add("headers", headers));
-            received.body().inReplyTo().ifPresent(id -> object.addProperty("in_reply_to", id.toString()));
-            received.body().labels().addTo(object);
-            object.addProperty("content_type", received.body().contentType());
-            received.body().exactText().ifPresent(text -> object.addProperty("text", text));
-            received.body().base64().ifPresent(bytes -> object.addProperty("body_base64", bytes));
-        } else if (event instanceof Sent sent) {
-            object.addProperty("id", sent.id().toString());
-            object.addProperty("to", sent.to());
-            object.addProperty("recipients", sent.recipients());
-        } else if (event instanceof StateChanged changed) {
-            object.addProperty("id", changed.id().toString());
-            object.addProperty("peer", changed.peer());
-            object.addProperty("at", changed.at().toString());
-            changed.failure().ifPresent(failure -> {
-                object.addProperty("reason", failure.reason());
-                object.addProperty("attempts", failure.attempts());
-            });
-            if (changed.job()) {
-                object.addProperty("job", true);
+            case QueueCreated created -> object.addProperty("queue", created.queue());
+            case DeadLettersChanged changed -> {
+                object.addProperty("queue", changed.queue());
+                object.addProperty("count", changed.count());
             }
-        } else if (event instanceof Handled handled) {
-            object.addProperty("id", handled.id().toString());
-            object.addProperty("attempt", handled.attempt());
-            if (!handled.reason().isEmpty()) {
-                object.addProperty("reason", handled.reason());
+            case OutputEvent.Described described -> {
+                for (int i = 0; i < described.fields().size(); i += 2) {
+                    object.add(
+                            (String) described.fields().get(i),
+                            GSON.toJsonTree(described.fields().get(i + 1)));
+                }
             }
-        } else if (event instanceof QueueCreated created) {
-            object.addProperty("queue", created.queue());
-        } else if (event instanceof DeadLettersChanged changed) {
-            object.addProperty("queue", changed.queue());
-            object.addProperty("count", changed.count());
-        } else if (event instanceof OutputEvent.Described described) {
-            for (int i = 0; i < described.fields().size(); i += 2) {
-                object.add(
-                        (String) described.fields().get(i),
-                        GSON.toJsonTree(described.fields().get(i + 1)));
+            case Registered registered -> object.addProperty("name", registered.name());
+            case GroupCreated created -> object.addProperty("group", created.group());
+            case Joined joined -> object.addProperty("group", joined.group());
+            case Left left -> object.addProperty("group", left.group());
+            case Changed changed -> {
+                if (!changed.group().isEmpty()) {
+                    object.addProperty("group", changed.group());
+                }
+                if (!changed.whom().isEmpty()) {
+                    object.addProperty("peer", changed.whom());
+                }
             }
-        } else if (event instanceof Registered registered) {
-            object.addProperty("name", registered.name());
-        } else if (event instanceof GroupCreated created) {
-            object.addProperty("group", created.group());
-        } else if (event instanceof Joined joined) {
-            object.addProperty("group", joined.group());
-        } else if (event instanceof Left left) {
-            object.addProperty("group", left.group());
-        } else if (event instanceof Changed changed) {
-            if (!changed.group().isEmpty()) {
-                object.addProperty("group", changed.group());
+            case MarkedRead read -> object.addProperty("conversation", read.conversation());
+            case KeyAccepted accepted -> {
+                object.addProperty("peer", accepted.peer());
+                object.addProperty("fingerprint", accepted.fingerprint());
             }
-            if (!changed.whom().isEmpty()) {
-                object.addProperty("peer", changed.whom());
-            }
-        } else if (event instanceof MarkedRead read) {
-            object.addProperty("conversation", read.conversation());
-        } else if (event instanceof KeyAccepted accepted) {
-            object.addProperty("peer", accepted.peer());
-            object.addProperty("fingerprint", accepted.fingerprint());
-        } else if (event instanceof Failed failed) {
-            error(object, failed);
+            case Failed failed -> error(object, failed);
         }
         return object;
     }

@@ -98,11 +98,13 @@ final class InteractiveShell {
     }
 
     private void onConnection(ConnectionEvent event) {
-        if (event instanceof ConnectionEvent.Lost lost) {
-            printAbove(theme.style("yellow", "· link lost (" + lost.reason() + "), looking for a router"));
-        } else if (event instanceof ConnectionEvent.Attached attached) {
-            printAbove(theme.style(
-                    "faint", "· attached to " + attached.attachment().address()));
+        switch (event) {
+            case ConnectionEvent.Lost lost ->
+                printAbove(theme.style("yellow", "· link lost (" + lost.reason() + "), looking for a router"));
+            case ConnectionEvent.Attached attached ->
+                printAbove(theme.style(
+                        "faint", "· attached to " + attached.attachment().address()));
+            default -> {}
         }
     }
 

@@ -26,7 +26,7 @@ final class ReceiptWords {
             OutputFormat format) {
         boolean reached = receipt.kind() == Receipt.Kind.DELIVERED || receipt.kind() == Receipt.Kind.READ;
         if (format != OutputFormat.JSON && reached && concerned.size() > 1 && concerned.size() == spanned.size()) {
-            MessageId last = concerned.get(concerned.size() - 1);
+            MessageId last = concerned.getLast();
             return List.of(change(receipt, last, " up to " + name(receipt, last)));
         }
         return concerned.stream()

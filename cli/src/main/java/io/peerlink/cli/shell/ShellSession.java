@@ -329,13 +329,13 @@ final class ShellSession implements AutoCloseable {
 
     /** Applies a change to a group, and prints {@code done} if it succeeds. */
     void manage(String group, Function<ManagedGroup, CompletableFuture<?>> change, OutputEvent done) {
-        submitAndPrint(() -> change.apply(client().manage(group)), any -> done);
+        submitAndPrint(() -> change.apply(client().manage(group)), _ -> done);
     }
 
     void setBlocked(String peer, boolean blocked) {
         submitAndPrint(
                 () -> blocked ? client().block(peer) : client().unblock(peer),
-                any -> new OutputEvent.Changed(blocked ? EventType.BLOCKED : EventType.UNBLOCKED, lowerCase(peer), ""));
+                _ -> new OutputEvent.Changed(blocked ? EventType.BLOCKED : EventType.UNBLOCKED, lowerCase(peer), ""));
     }
 
     void joinGroup(String group) {

@@ -127,7 +127,7 @@ public final class Governance {
             if (!page.getMore() || page.getMembersCount() == 0) {
                 return List.copyOf(members);
             }
-            request.setAfterPeer(members.get(members.size() - 1).peer());
+            request.setAfterPeer(members.getLast().peer());
         }
     }
 

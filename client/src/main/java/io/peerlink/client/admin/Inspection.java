@@ -105,7 +105,7 @@ public final class Inspection {
             if (!page.getMore() || page.getRecipientsCount() == 0) {
                 return ViewMapper.status(id, page, recipients);
             }
-            request.setAfterPeer(recipients.get(recipients.size() - 1).peer());
+            request.setAfterPeer(recipients.getLast().peer());
         }
     }
 
@@ -130,7 +130,7 @@ public final class Inspection {
             if (!page.getMore() || page.getQueuesCount() == 0) {
                 return List.copyOf(queues);
             }
-            request.setAfterQueue(queues.get(queues.size() - 1).info().name());
+            request.setAfterQueue(queues.getLast().info().name());
         }
     }
 

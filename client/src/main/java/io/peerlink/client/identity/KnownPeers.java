@@ -71,7 +71,7 @@ public final class KnownPeers {
         try {
             return known.isEmpty()
                     ? Optional.empty()
-                    : Optional.of(Base64.getDecoder().decode(known.get(known.size() - 1)));
+                    : Optional.of(Base64.getDecoder().decode(known.getLast()));
         } catch (IllegalArgumentException e) {
             throw file.bad("has an invalid key for " + peer, e);
         }
@@ -131,8 +131,7 @@ public final class KnownPeers {
     private void read(String line) {
         int end = line.lastIndexOf(' ');
         if (end > 0) {
-            keys.computeIfAbsent(line.substring(0, end), any -> new ArrayList<>())
-                    .add(line.substring(end + 1));
+            keys.computeIfAbsent(line.substring(0, end), _ -> new ArrayList<>()).add(line.substring(end + 1));
         }
     }
 

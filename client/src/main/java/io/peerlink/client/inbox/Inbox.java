@@ -296,7 +296,7 @@ public final class Inbox {
         credit.handled(repeatedBytes);
         credit.confirmed(repeats);
         if (!fresh.isEmpty()) {
-            newest = new Position(last, fresh.get(fresh.size() - 1).atMs());
+            newest = new Position(last, fresh.getLast().atMs());
             newestIsStored = false;
         }
     }

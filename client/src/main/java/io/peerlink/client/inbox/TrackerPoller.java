@@ -57,8 +57,8 @@ public final class TrackerPoller {
 
     private void schedule(MessageTracker tracker, long lastDelayMillis) {
         long delayMillis = inbox.isSubscribed()
-                ? Math.min(Math.max(2 * lastDelayMillis, SUBSCRIBED_MILLIS_MIN), SUBSCRIBED_MILLIS_MAX)
-                : Math.min(Math.max(2 * lastDelayMillis, UNSUBSCRIBED_MILLIS_MIN), UNSUBSCRIBED_MILLIS_MAX);
+                ? Math.clamp(2 * lastDelayMillis, SUBSCRIBED_MILLIS_MIN, SUBSCRIBED_MILLIS_MAX)
+                : Math.clamp(2 * lastDelayMillis, UNSUBSCRIBED_MILLIS_MIN, UNSUBSCRIBED_MILLIS_MAX);
         host.after(Duration.ofMillis(delayMillis), () -> enqueue(new Poll(tracker, delayMillis)));
     }
 

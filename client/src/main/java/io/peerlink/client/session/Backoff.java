@@ -12,7 +12,7 @@ final class Backoff {
 
     /** @param chance a random number from 0 to 1 */
     static long delayNanos(long searchedNanos, double chance) {
-        long delay = Math.min(MAX_NANOS, Math.max(MIN_NANOS, searchedNanos / 8));
+        long delay = Math.clamp(searchedNanos / 8, MIN_NANOS, MAX_NANOS);
         return (long) (delay * (0.8 + 0.4 * chance));
     }
 }

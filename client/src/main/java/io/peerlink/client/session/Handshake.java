@@ -69,15 +69,17 @@ final class Handshake {
     /** Builds the Attach frame. {@code router} is the certificate that the router presented on this connection. */
     ClientFrame attach(Challenge challenge, Fingerprint router, long resumeIncarnation) {
         Attach.Builder attach = Attach.newBuilder().setResumeIncarnation(resumeIncarnation);
-        if (settings.credential() instanceof Credential.Key key) {
-            byte[] publicKey = key.identity().publicKey();
-            byte[] signed = signedBytes(challenge, key.name(), publicKey, router);
-            attach.setPublicKey(ByteString.copyFrom(publicKey))
-                    .setSignature(ByteString.copyFrom(key.identity().sign(signed)))
-                    .setRegister(settings.register())
-                    .setInviteCode(settings.inviteCode());
-        } else if (settings.credential() instanceof Credential.Token token) {
-            attach.setToken(token.token().secret());
+        switch (settings.credential()) {
+            case Credential.Key key -> {
+                byte[] publicKey = key.identity().publicKey();
+                byte[] signed = signedBytes(challenge, key.name(), publicKey, router);
+                attach.setPublicKey(ByteString.copyFrom(publicKey))
+                        .setSignature(ByteString.copyFrom(key.identity().sign(signed)))
+                        .setRegister(settings.register())
+                        .setInviteCode(settings.inviteCode());
+            }
+            case Credential.Token token -> attach.setToken(token.token().secret());
+            default -> {}
         }
         return ClientFrame.newBuilder().setAttach(attach).build();
     }

@@ -44,6 +44,6 @@ final class LimitRefusals {
     }
 
     synchronized Optional<PeerLinkException> recent() {
-        return Optional.ofNullable(latest).filter(any -> nanoTime.getAsLong() - latestNanos < RECENT_NANOS);
+        return Optional.ofNullable(latest).filter(_ -> nanoTime.getAsLong() - latestNanos < RECENT_NANOS);
     }
 }

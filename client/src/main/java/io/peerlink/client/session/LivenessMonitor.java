@@ -62,7 +62,7 @@ final class LivenessMonitor {
      */
     static long tickNanos(long timeoutNanos, boolean busy) {
         long part = timeoutNanos / (busy ? 16 : 8);
-        return Math.max(5_000_000, Math.min(busy ? 100_000_000 : 250_000_000, part));
+        return Math.clamp(part, 5_000_000, busy ? 100_000_000 : 250_000_000);
     }
 
     /** Sets the router's ping interval for idle sessions. */
@@ -72,7 +72,7 @@ final class LivenessMonitor {
 
     /** Returns how long the session may send nothing, even while frames arrive. */
     long keepAliveNanos() {
-        return Math.max(KEEP_ALIVE_NANOS_MIN, Math.min(KEEP_ALIVE_NANOS_MAX, idlePingNanos));
+        return Math.clamp(idlePingNanos, KEEP_ALIVE_NANOS_MIN, KEEP_ALIVE_NANOS_MAX);
     }
 
     /** Records that outcomes arrived. */

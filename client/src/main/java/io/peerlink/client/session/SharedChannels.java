@@ -63,7 +63,7 @@ final class SharedChannels {
      * @param connect opens a connection if all existing ones are full
      */
     synchronized ManagedChannel take(PoolKey key, Supplier<ManagedChannel> connect) {
-        List<PooledConnection> connections = open.computeIfAbsent(key, any -> new ArrayList<>());
+        List<PooledConnection> connections = open.computeIfAbsent(key, _ -> new ArrayList<>());
         PooledConnection chosen = connections.stream()
                 .filter(PooledConnection::hasRoom)
                 .findFirst()
@@ -83,7 +83,7 @@ final class SharedChannels {
     }
 
     private synchronized void retire(PoolKey key, PooledConnection used) {
-        open.computeIfPresent(key, (any, connections) -> {
+        open.computeIfPresent(key, (_, connections) -> {
             connections.remove(used);
             return connections.isEmpty() ? null : connections;
         });

@@ -33,7 +33,7 @@ public record Container(Path volume) {
 
     /** Returns the mounted configuration file, if the router runs in the image and there is one. */
     public static Optional<Path> mountedFile(Map<String, String> environment) {
-        return of(environment).map(any -> FILE).filter(Files::exists);
+        return of(environment).map(_ -> FILE).filter(Files::exists);
     }
 
     private Path dataDir() {

@@ -133,7 +133,7 @@ public record Issuer(
     public Optional<String> peerName(String claim) {
         return IssuerNames.isPlain(claim)
                 ? Optional.of(claim)
-                : IssuerNames.derive(name, claim).filter(any -> deriveNames != DeriveNames.NEVER);
+                : IssuerNames.derive(name, claim).filter(_ -> deriveNames != DeriveNames.NEVER);
     }
 
     /**

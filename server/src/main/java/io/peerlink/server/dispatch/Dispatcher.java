@@ -122,23 +122,29 @@ public final class Dispatcher implements AutoCloseable {
     }
 
     private void wakePumps(Effect effect) {
-        if (effect instanceof Effect.InboxAppended appended) {
-            online.getOrDefault(appended.peer(), Set.of()).forEach(pump -> pump.headMoved(appended.head()));
-        } else if (effect instanceof Effect.MessagesEnded ended) {
-            online.getOrDefault(ended.peer(), Set.of()).forEach(InboxPump::messagesEnded);
+        switch (effect) {
+            case Effect.InboxAppended appended ->
+                online.getOrDefault(appended.peer(), Set.of()).forEach(pump -> pump.headMoved(appended.head()));
+            case Effect.MessagesEnded ended ->
+                online.getOrDefault(ended.peer(), Set.of()).forEach(InboxPump::messagesEnded);
+            default -> {}
         }
     }
 
     private void wakeWaiters(Effect effect) {
-        if (effect instanceof Effect.InboxAppended appended) {
-            watchers.getOrDefault(appended.peer(), Set.of()).forEach(Runnable::run);
-        } else if (effect instanceof Effect.FeedChanged feed) {
-            watchers.getOrDefault(feedOf(feed.issuer()), Set.of()).forEach(Runnable::run);
-        } else if (effect instanceof Effect.RequestsAnswered answered && !watchers.isEmpty()) {
-            for (long sequence = answered.first(); sequence <= answered.last(); sequence++) {
-                watchers.getOrDefault(answerTo(answered.conversation(), sequence), Set.of())
-                        .forEach(Runnable::run);
+        switch (effect) {
+            case Effect.InboxAppended appended ->
+                watchers.getOrDefault(appended.peer(), Set.of()).forEach(Runnable::run);
+            case Effect.FeedChanged feed ->
+                watchers.getOrDefault(feedOf(feed.issuer()), Set.of()).forEach(Runnable::run);
+            case Effect.RequestsAnswered answered
+            when !watchers.isEmpty() -> {
+                for (long sequence = answered.first(); sequence <= answered.last(); sequence++) {
+                    watchers.getOrDefault(answerTo(answered.conversation(), sequence), Set.of())
+                            .forEach(Runnable::run);
+                }
             }
+            default -> {}
         }
     }
 

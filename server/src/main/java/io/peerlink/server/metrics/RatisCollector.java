@@ -70,18 +70,18 @@ final class RatisCollector implements MultiCollector {
         List<GaugeDataPointSnapshot> levels = new ArrayList<>();
         List<SummaryDataPointSnapshot> timings = new ArrayList<>();
         readings.forEach((labels, reading) -> {
-            if (reading instanceof RatisMetric.Count count) {
-                counts.add(CounterDataPointSnapshot.builder()
-                        .labels(labels)
-                        .value((double) count.value())
-                        .build());
-            } else if (reading instanceof RatisMetric.Level level) {
-                levels.add(GaugeDataPointSnapshot.builder()
-                        .labels(labels)
-                        .value(level.value())
-                        .build());
-            } else if (reading instanceof RatisMetric.Timing timing) {
-                timings.add(timing(labels, timing));
+            switch (reading) {
+                case RatisMetric.Count count ->
+                    counts.add(CounterDataPointSnapshot.builder()
+                            .labels(labels)
+                            .value((double) count.value())
+                            .build());
+                case RatisMetric.Level level ->
+                    levels.add(GaugeDataPointSnapshot.builder()
+                            .labels(labels)
+                            .value(level.value())
+                            .build());
+                case RatisMetric.Timing timing -> timings.add(timing(labels, timing));
             }
         });
         // All readings with one name have the same type.

@@ -93,7 +93,7 @@ public final class Readiness {
                         CLIENTS,
                         serving,
                         serving ? "the router serves clients" : "no leader has confirmed that this router is current"))
-                .filter(any -> gate.allRoutersServe());
+                .filter(_ -> gate.allRoutersServe());
     }
 
     private Check leader(RouterStatus now) {

@@ -82,7 +82,7 @@ public final class PurgeCoordinator {
     public void poll() {
         if (leading && inFlight.compareAndSet(false, true)) {
             CompletableFuture.completedFuture(null)
-                    .thenComposeAsync(any -> step(), work)
+                    .thenComposeAsync(_ -> step(), work)
                     .whenComplete((done, failure) -> {
                         inFlight.set(false);
                         if (failure != null) {

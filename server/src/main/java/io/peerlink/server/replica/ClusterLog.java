@@ -119,7 +119,7 @@ public final class ClusterLog implements CommandLog, LinearizableReads, LinkHand
 
     /** Returns the leader's id, unless it is unknown or slow to answer. */
     public Optional<String> responsiveLeader() {
-        return leader().filter(any -> barrier.unansweredNanos() < DOUBT_NANOS);
+        return leader().filter(_ -> barrier.unansweredNanos() < DOUBT_NANOS);
     }
 
     /** Returns false if no majority has confirmed a read barrier for as long as it takes a follower to become stale. */

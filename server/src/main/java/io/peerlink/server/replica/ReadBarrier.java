@@ -153,7 +153,7 @@ final class ReadBarrier {
         }
         CompletableFuture<Void> applied = whenApplied.apply(index);
         applied.thenRun(() -> rounds.forEach(round -> round.passed().complete(null)));
-        rounds.get(rounds.size() - 1).passed().exceptionally(timeout -> {
+        rounds.getLast().passed().exceptionally(timeout -> {
             applied.cancel(false);
             return null;
         });

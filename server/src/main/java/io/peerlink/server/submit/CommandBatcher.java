@@ -456,7 +456,7 @@ public final class CommandBatcher implements AutoCloseable {
         Map<Executor, List<Integer>> indexesByExecutor = new LinkedHashMap<>();
         for (int i = 0; i < pending.size(); i++) {
             indexesByExecutor
-                    .computeIfAbsent(pending.get(i).submission().callback().executor(), any -> new ArrayList<>())
+                    .computeIfAbsent(pending.get(i).submission().callback().executor(), _ -> new ArrayList<>())
                     .add(i);
         }
         indexesByExecutor.forEach((executor, indexes) -> {
@@ -480,11 +480,12 @@ public final class CommandBatcher implements AutoCloseable {
     }
 
     private static void notifyCallback(OutcomeCallback callback, AppendResult result, int index) {
-        if (result instanceof AppendResult.Applied applied) {
-            Outcome outcome = applied.outcomes().get(index);
-            callback.onOutcome(outcome);
-        } else if (result instanceof AppendResult.Unknown unknown) {
-            callback.onUnknown(unknown.reason(), unknown.leaderAddress());
+        switch (result) {
+            case AppendResult.Applied applied -> {
+                Outcome outcome = applied.outcomes().get(index);
+                callback.onOutcome(outcome);
+            }
+            case AppendResult.Unknown unknown -> callback.onUnknown(unknown.reason(), unknown.leaderAddress());
         }
     }
 

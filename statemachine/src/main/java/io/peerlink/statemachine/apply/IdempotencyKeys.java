@@ -47,22 +47,26 @@ final class IdempotencyKeys {
         }
         RequestResult result = send.get();
         IdempotencyRecord.Builder record = IdempotencyRecord.newBuilder().setContent(idempotency.getContent());
-        if (result instanceof RequestResult.Sent sent) {
-            record.setSent(SentSpan.newBuilder()
-                            .setConversation(sent.conversation())
-                            .setFirstMessageSequence(sent.firstMessageSequence())
-                            .setRecipients(sent.recipients()))
-                    .setAtMs(sent.sentAtMs());
-            if (state.entry().reached(Formats.VERSION_0_5)) {
-                state.messages().of(sent.conversation()).markKeyed(sent.firstMessageSequence());
+        switch (result) {
+            case RequestResult.Sent sent -> {
+                record.setSent(SentSpan.newBuilder()
+                                .setConversation(sent.conversation())
+                                .setFirstMessageSequence(sent.firstMessageSequence())
+                                .setRecipients(sent.recipients()))
+                        .setAtMs(sent.sentAtMs());
+                if (state.entry().reached(Formats.VERSION_0_5)) {
+                    state.messages().of(sent.conversation()).markKeyed(sent.firstMessageSequence());
+                }
             }
-        } else if (result instanceof RequestResult.Scheduled scheduled) {
-            record.setScheduled(OutcomeSpans.span(scheduled));
-            if (state.entry().reached(Formats.VERSION_0_4)) {
-                state.schedules().keepUntil(sender, scheduled.schedule(), state.clockMs() + RETENTION_MS);
+            case RequestResult.Scheduled scheduled -> {
+                record.setScheduled(OutcomeSpans.span(scheduled));
+                if (state.entry().reached(Formats.VERSION_0_4)) {
+                    state.schedules().keepUntil(sender, scheduled.schedule(), state.clockMs() + RETENTION_MS);
+                }
             }
-        } else {
-            return result;
+            default -> {
+                return result;
+            }
         }
         state.transaction().put(Tables.IDEMPOTENCY_KEYS, key(expiry), record.build());
         state.taskQueue().put(expiry);

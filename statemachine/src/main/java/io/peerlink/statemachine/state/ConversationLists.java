@@ -90,6 +90,6 @@ public final class ConversationLists {
     }
 
     private static long positionAt(long timeMs) {
-        return Math.max(1, Math.min(timeMs, Long.MAX_VALUE >> (POSITION_BITS + 1))) << POSITION_BITS;
+        return Math.clamp(timeMs, 1, Long.MAX_VALUE >> (POSITION_BITS + 1)) << POSITION_BITS;
     }
 }

@@ -32,7 +32,7 @@ public final class FinalStates {
         }
         trimmed.forEach(message -> state.transaction()
                 .put(Tables.FINAL_STATES, KeyCodec.numbered(conversation, message.getSequence()), message.getRecord()));
-        FinalState newest = trimmed.get(trimmed.size() - 1);
+        FinalState newest = trimmed.getLast();
         state.taskQueue()
                 .put(new DueTask(
                         DueTask.Type.FINAL_STATES,
@@ -52,7 +52,7 @@ public final class FinalStates {
                         KeyCodec.numbered(due.name(), due.upTo() + 1),
                         ROWS_PER_STEP);
         rows.forEach(row -> state.transaction().delete(Tables.FINAL_STATES, row.key()));
-        long last = rows.isEmpty() ? due.upTo() : rows.get(rows.size() - 1).lastNumber();
+        long last = rows.isEmpty() ? due.upTo() : rows.getLast().lastNumber();
         if (last < due.upTo()) {
             state.taskQueue().put(due.rest(last + 1, due.upTo()));
         }

@@ -52,7 +52,7 @@ public final class MemberCache {
 
     /** Adjusts the peer's cached membership count by 1 for a join or -1 for a leave. */
     void changed(String peer, int by) {
-        memberships.computeIfPresent(peer, (any, groups) -> groups + by);
+        memberships.computeIfPresent(peer, (_, groups) -> groups + by);
     }
 
     /** Updates the group's cached member list, which avoids rereading it after every join or leave. */

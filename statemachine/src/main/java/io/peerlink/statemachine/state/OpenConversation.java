@@ -105,7 +105,7 @@ public final class OpenConversation {
             LabelIndex.mentioned(stored.sender(offset), stored.labels(offset))
                     .forEach(peer -> LabelIndex.remove(transaction, conversation, peer, range.first()));
         }
-        activity.endStreakAt(ranges.get(ranges.size() - 1).last());
+        activity.endStreakAt(ranges.getLast().last());
         rewrites++;
         changed = true;
     }
@@ -228,7 +228,7 @@ public final class OpenConversation {
 
     /** Clamps the time to live, so that expiry times cannot overflow. The edge enforces a much lower limit. */
     public static long ttlMs(SendMessage request) {
-        return Math.max(1, Math.min(request.getTtlMs(), TTL_MS_MAX));
+        return Math.clamp(request.getTtlMs(), 1, TTL_MS_MAX);
     }
 
     /**

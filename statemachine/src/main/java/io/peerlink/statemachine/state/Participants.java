@@ -86,7 +86,6 @@ public record Participants(List<Participant> list, boolean hasMore) {
 
     /** Returns true if participants may follow this position, which is on the page or is the position that the page started after. */
     public boolean hasMoreAfter(String position) {
-        return hasMore
-                || (!list.isEmpty() && !list.get(list.size() - 1).position().equals(position));
+        return hasMore || (!list.isEmpty() && !list.getLast().position().equals(position));
     }
 }

@@ -202,8 +202,8 @@ public final class Peers {
 
     /** Returns the peer's record with a new key. Also revokes the published encryption key, all tokens, the sign-in links and the webhooks, which the old key authorized. */
     private PeerRecord.Builder changed(String name, ByteString publicKey) {
-        tokens.removeIf(name, any -> true);
-        links.removeIf(name, any -> true);
+        tokens.removeIf(name, _ -> true);
+        links.removeIf(name, _ -> true);
         PeerRecord.Builder record = existing(name);
         webhooks.remove(name);
         webhooks.endAuthorityOfBackEnd(name, record.getBackEndOf());

@@ -80,12 +80,12 @@ public final class Reactions {
         List<ReactionCount.Builder> ordered = new ArrayList<>();
         Map<String, List<String>> keysByPeer = new TreeMap<>();
         for (BackEndCommand.ImportedReaction reaction : reactions) {
-            ReactionCount.Builder count = counts.computeIfAbsent(ReactionKey.fold(reaction.getKey()), any -> {
+            ReactionCount.Builder count = counts.computeIfAbsent(ReactionKey.fold(reaction.getKey()), _ -> {
                 ordered.add(ReactionCount.newBuilder().setKey(reaction.getKey()).setAddedAtMs(state.clockMs()));
-                return ordered.get(ordered.size() - 1);
+                return ordered.getLast();
             });
             reaction.getPeersList().stream().filter(mayReact).forEach(peer -> {
-                List<String> own = keysByPeer.computeIfAbsent(peer, any -> new ArrayList<>());
+                List<String> own = keysByPeer.computeIfAbsent(peer, _ -> new ArrayList<>());
                 if (!own.contains(count.getKey())) {
                     own.add(count.getKey());
                     count.setCount(count.getCount() + 1);

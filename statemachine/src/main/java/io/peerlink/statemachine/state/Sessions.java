@@ -22,7 +22,7 @@ public final class Sessions {
 
     /** Returns the incarnation's ledger, or null if it is not known. */
     public @Nullable SessionLedger find(String peer, long incarnation) {
-        Map<Long, SessionLedger> ledgers = open.computeIfAbsent(peer, any -> new TreeMap<>());
+        Map<Long, SessionLedger> ledgers = open.computeIfAbsent(peer, _ -> new TreeMap<>());
         SessionLedger ledger = ledgers.get(incarnation);
         if (ledger == null) {
             var stored = transaction.get(Tables.INCARNATIONS, KeyCodec.numbered(peer, incarnation));
@@ -44,7 +44,7 @@ public final class Sessions {
         sharedInboxes.invalidate(peer);
         taskQueue.put(new DueTask(DueTask.Type.INCARNATION, clockMs, peer, incarnation));
         SessionLedger ledger = new SessionLedger(transaction, peer, incarnation, fresh);
-        open.computeIfAbsent(peer, any -> new TreeMap<>()).put(incarnation, ledger);
+        open.computeIfAbsent(peer, _ -> new TreeMap<>()).put(incarnation, ledger);
         return ledger;
     }
 
@@ -54,7 +54,7 @@ public final class Sessions {
         if (ledger == null) {
             return 0;
         }
-        open.computeIfAbsent(peer, any -> new TreeMap<>()).remove(incarnation);
+        open.computeIfAbsent(peer, _ -> new TreeMap<>()).remove(incarnation);
         sharedInboxes.invalidate(peer);
         return ledger.forget(taskQueue);
     }

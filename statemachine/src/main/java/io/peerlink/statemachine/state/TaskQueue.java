@@ -81,7 +81,7 @@ public final class TaskQueue {
             putRow(task, DueRecord.getDefaultInstance());
         } else {
             scheduled
-                    .computeIfAbsent(new Slot(task.type(), task.timeMs()), any -> new ArrayList<>())
+                    .computeIfAbsent(new Slot(task.type(), task.timeMs()), _ -> new ArrayList<>())
                     .add(DueRun.newBuilder()
                             .setConversation(task.name())
                             .setFirstSequence(task.number())

@@ -70,7 +70,7 @@ final class LastKeyCache {
     void found(ColumnFamily family, byte[] prefix, long number, boolean isExact) {
         Map<RowKey, Last> prefixes = tables.get(family);
         if (prefixes != null) {
-            Last last = prefixes.computeIfAbsent(new RowKey(prefix), any -> new Last());
+            Last last = prefixes.computeIfAbsent(new RowKey(prefix), _ -> new Last());
             last.number = number;
             last.isExact = isExact;
         }

@@ -49,8 +49,8 @@ final class FinalStateCollector {
         this.conversation = conversation;
         this.messages = messages;
         this.budget = budget;
-        this.range = new Interval(
-                messages.get(0).getSequence(), messages.get(messages.size() - 1).getSequence());
+        this.range =
+                new Interval(messages.get(0).getSequence(), messages.getLast().getSequence());
     }
 
     void collect() {

@@ -61,7 +61,7 @@ final class FinalityCheck {
         }
         Interval range = membership.clip(
                 addressed.get(0).sequences().first(),
-                addressed.get(addressed.size() - 1).sequences().last());
+                addressed.getLast().sequences().last());
         List<Ending> endings =
                 UndeliveredRanges.within(rows, conversation, peer, range.first(), range.last(), Integer.MAX_VALUE);
         budget.chargeReads(1L + endings.size());

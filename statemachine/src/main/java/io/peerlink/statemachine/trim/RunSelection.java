@@ -114,7 +114,7 @@ final class RunSelection {
         GroupRecord group =
                 Conversations.isDirect(conversation) ? null : rows.get(Tables.GROUPS, KeyCodec.name(conversation));
         long members = group == null || group.getChannel() ? 1 : Math.max(1, group.getMemberCount());
-        return (int) Math.max(1, Math.min(WINDOW_RUNS_MAX, WINDOW_DELIVERIES_MAX / members));
+        return Math.clamp(WINDOW_DELIVERIES_MAX / members, 1, WINDOW_RUNS_MAX);
     }
 
     private boolean add(Row<MessageRun> row, int runsMax) {
@@ -140,7 +140,7 @@ final class RunSelection {
     }
 
     private CheckedRun lastOfWindow() {
-        return window.get(window.size() - 1);
+        return window.getLast();
     }
 
     /**
@@ -152,7 +152,7 @@ final class RunSelection {
                 && !window.isEmpty()
                 && !lastOfWindow().isPending()
                 && lastOfWindow().finalAtMs() > times.cutoffMs()) {
-            CheckedRun deferred = window.remove(window.size() - 1);
+            CheckedRun deferred = window.removeLast();
             next = deferred.sequences().first();
             laterSinceMs = Math.min(laterSinceMs, deferred.finalAtMs());
         }
@@ -171,7 +171,7 @@ final class RunSelection {
                 keyed.addAll(run.keyed());
                 run.labels()
                         .forEach(row -> indexRows
-                                .computeIfAbsent(row.label(), any -> new ArrayList<>())
+                                .computeIfAbsent(row.label(), _ -> new ArrayList<>())
                                 .add(run.sequences().first() + row.offset()));
             } else {
                 oldestKept = Math.min(oldestKept, run.sequences().first());

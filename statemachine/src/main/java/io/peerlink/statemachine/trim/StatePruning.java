@@ -118,7 +118,7 @@ final class StatePruning {
             return hasRoomAfter(steps.size(), step.lastNumber());
         });
         if (!steps.isEmpty()) {
-            steps.remove(steps.size() - 1);
+            steps.removeLast();
             byte[] kept = rows.floorKey(marks.table(), prefix, KeyCodec.append(prefix, floor.getForgottenBelow() - 1));
             if (kept != null) {
                 steps.add(0, KeyCodec.lastNumber(kept));

@@ -83,7 +83,7 @@ public final class TrimPlanner implements TrimView {
             byte[] first = DueTask.firstKey(DueTask.Type.RETENTION);
             byte[] end = KeyCodec.endOf(first);
             TaskScan tasks = new TaskScan(rows, new PlanBudget(keysMax), trim);
-            return Progress.of(tasks.scan(max(from.toByteArray(), first), end, any -> true), end);
+            return Progress.of(tasks.scan(max(from.toByteArray(), first), end, _ -> true), end);
         });
     }
 

@@ -30,8 +30,7 @@ final class Blocks {
 
     boolean stopMentionsBy(String sender) {
         return !isEmpty
-                && senders.computeIfAbsent(
-                        sender, any -> rows.get(Tables.BLOCKS, KeyCodec.names(peer, sender)) != null);
+                && senders.computeIfAbsent(sender, _ -> rows.get(Tables.BLOCKS, KeyCodec.names(peer, sender)) != null);
     }
 
     /** Returns true if the sender could not send to the peer in this conversation now. The back end of a room for two always can. */

@@ -146,7 +146,7 @@ final class ChangeReader {
     }
 
     static Replies summary(List<Long> replies) {
-        return replies.isEmpty() ? Replies.NONE : new Replies(replies.size(), replies.get(replies.size() - 1));
+        return replies.isEmpty() ? Replies.NONE : new Replies(replies.size(), replies.getLast());
     }
 
     /** Returns the replies up to a sequence that the viewer's memberships cover, from the index. */

@@ -132,7 +132,7 @@ final class ConversationListReader {
         rows.scan(Tables.CONVERSATION_LISTS, from, KeyCodec.endOf(prefix), row -> {
             long position = Long.MAX_VALUE - KeyCodec.number(row.key(), prefix.length);
             if (entries.size() >= wanted) {
-                Entry previous = entries.get(entries.size() - 1);
+                Entry previous = entries.getLast();
                 if (previous.position() != position || previous.activeIndex() == 0) {
                     return false;
                 }
@@ -215,7 +215,7 @@ final class ConversationListReader {
         GroupRecord group = Groups.findOrEmpty(rows, id);
         Optional<String> pairedWith = Pairs.other(group, peer);
         String displayName = Conversations.otherSide(id, peer)
-                .or(() -> pairedWith.filter(any -> group.getTitle().isEmpty()))
+                .or(() -> pairedWith.filter(_ -> group.getTitle().isEmpty()))
                 .map(other -> DirectoryReader.displayName(rows, other, peer))
                 .orElse(group.getTitle());
         MuteRecord mute = Mutes.of(rows, peer, id);

@@ -122,14 +122,14 @@ final class MentionPlanner {
                 ? found
                 : found.stream().takeWhile(isWanted.negate()).toList();
         List<Long> wanted = passed.stream().filter(isWanted).toList();
-        reported.put(channel, passed.get(passed.size() - 1));
+        reported.put(channel, passed.getLast());
         NotifiedRecord.Builder position = before.toBuilder().clearChannels();
         reported.forEach((name, sequence) ->
                 position.addChannelsBuilder().setConversation(name).setUpToSequence(sequence));
         if (wanted.isEmpty()) {
             return new NotifyStep.Report(Optional.empty(), position.build());
         }
-        long last = wanted.get(wanted.size() - 1);
+        long last = wanted.getLast();
         WebhookView.Unconfirmed post = new WebhookView.Unconfirmed(
                 channel,
                 wanted.get(0),

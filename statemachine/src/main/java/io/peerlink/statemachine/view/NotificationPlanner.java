@@ -167,10 +167,10 @@ final class NotificationPlanner {
                 .toList();
         if (isBlocked.test(first)) {
             List<Pending> blocked = all.stream().takeWhile(isBlocked).toList();
-            return pass(conversation, blocked.get(blocked.size() - 1).range().last());
+            return pass(conversation, blocked.getLast().range().last());
         }
         List<Pending> merged = all.stream().filter(isBlocked.negate()).toList();
-        Pending last = merged.get(merged.size() - 1);
+        Pending last = merged.getLast();
         NavigableMap<Long, String> mentions = mentions(conversation, merged);
         mentions.values().removeIf(blocks::stopMentionsBy);
         Interest interest = Interest.of(rows, peer, conversation, nowMs);
@@ -181,7 +181,7 @@ final class NotificationPlanner {
             return pass(conversation, mentions.firstKey() - 1);
         }
         pending.removeIf(other -> other.conversation().equals(conversation));
-        reported.put(conversation, all.get(all.size() - 1).range().last());
+        reported.put(conversation, all.getLast().range().last());
         if (interest == Interest.NOTHING || (interest == Interest.MENTIONS && mentions.isEmpty())) {
             // The position is logged, so that the end of the mute or the suspension causes no post for these messages.
             return new WebhookView.NotifyStep.Report(Optional.empty(), position());
@@ -220,8 +220,7 @@ final class NotificationPlanner {
     /** Returns the senders of the messages that mention the peer, by sequence. */
     private NavigableMap<Long, String> mentions(String conversation, List<Pending> parts) {
         Interval all = new Interval(
-                parts.get(0).range().first(),
-                parts.get(parts.size() - 1).range().last());
+                parts.get(0).range().first(), parts.getLast().range().last());
         NavigableMap<Long, String> mentions = new TreeMap<>();
         int part = 0;
         for (long sequence : LabelIndex.find(rows, conversation, peer, all, ENTRIES_MAX)) {

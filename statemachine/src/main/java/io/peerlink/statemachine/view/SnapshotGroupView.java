@@ -46,7 +46,7 @@ final class SnapshotGroupView implements GroupView {
     public Optional<Group> group(String viewer, String name) {
         try (ReadSnapshot rows = store.snapshot()) {
             return Optional.ofNullable(rows.get(Tables.GROUPS, KeyCodec.name(name)))
-                    .filter(any -> isGroup(rows, name))
+                    .filter(_ -> isGroup(rows, name))
                     .map(record -> view(rows, viewer, name, record));
         }
     }

@@ -76,7 +76,7 @@ final class UnreadReplies {
     Optional<Long> markOf(long root) {
         return marks.computeIfAbsent(
                 root,
-                any -> new ThreadId(conversation, root)
+                _ -> new ThreadId(conversation, root)
                         .follower(rows, peer)
                         .map(follower -> Math.max(readUpTo, follower.getReadUpTo())));
     }
@@ -89,7 +89,7 @@ final class UnreadReplies {
         if (replies.isEmpty()) {
             return ThreadView.Unread.NONE;
         }
-        long last = replies.get(replies.size() - 1);
+        long last = replies.getLast();
         var endings = UndeliveredRanges.within(rows, conversation, peer, replies.get(0), last, ENDINGS_MAX);
         long known = endings.size() == ENDINGS_MAX
                 ? endings.get(ENDINGS_MAX - 1).range().last()

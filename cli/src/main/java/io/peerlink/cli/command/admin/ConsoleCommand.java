@@ -70,7 +70,7 @@ public final class ConsoleCommand implements Runnable {
             print(options, List.of("url"), List.of(page));
             return;
         }
-        OperatorToken token = key.map(any -> admin.createToken(ttl))
+        OperatorToken token = key.map(_ -> admin.createToken(ttl))
                 .or(options.operators()::operatorToken)
                 .orElseThrow(() -> new CliException(
                         ExitCode.NOT_AUTHORISED,

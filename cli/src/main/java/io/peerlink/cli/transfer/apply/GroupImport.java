@@ -84,7 +84,7 @@ final class GroupImport {
     private long take(List<FileMessage> batch, Opened found) {
         // The file's earlier run has stored and compared its messages, which may be trimmed by now.
         long added = found.state().mark().sameFile() ? 0 : takeMessages(batch, found);
-        boolean isLast = batch.isEmpty() || batch.get(batch.size() - 1).number() == room.messages();
+        boolean isLast = batch.isEmpty() || batch.getLast().number() == room.messages();
         if (isLast && applies()) {
             applySettings(found);
             members.plan(room, found.plan().finish(), roleOfJoiner(found.state()));

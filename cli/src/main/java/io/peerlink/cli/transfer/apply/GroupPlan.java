@@ -137,7 +137,7 @@ final class GroupPlan {
         boolean applies = merge.toApply(
                         Field.MEMBERSHIP,
                         Optional.of(member.banned() ? BANNED : MEMBER),
-                        banned ? Optional.of(BANNED) : role.map(any -> MEMBER))
+                        banned ? Optional.of(BANNED) : role.map(_ -> MEMBER))
                 .isPresent();
         if (applies && !member.banned() && role.isEmpty()) {
             planJoin(numbered, banned, mark);

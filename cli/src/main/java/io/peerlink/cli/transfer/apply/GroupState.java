@@ -60,7 +60,7 @@ record GroupState(
         Optional<Duration> retention = room.settings()
                 .value()
                 .retention()
-                .flatMap(any -> tasks.call(() -> to.client().groupSettings().retention(name)));
+                .flatMap(_ -> tasks.call(() -> to.client().groupSettings().retention(name)));
         Access access = mark.marked() || info.members() == 0 ? Access.CHANGE : Access.ADD;
         if (room.messages() == 0 && last > 0 && !mark.sameFile() && !isBetweenStages(to, info, last)) {
             access = Access.NONE;

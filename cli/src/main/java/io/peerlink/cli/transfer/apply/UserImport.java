@@ -160,7 +160,7 @@ final class UserImport {
                     "the name of " + subject + " belongs to another peer, group or issuer",
                     "ask an operator to run peerlink admin assign, or to set derive-names = always");
         }
-        name.ifPresent(any -> block(user, merge));
+        name.ifPresent(_ -> block(user, merge));
         if (user.hasFields()) {
             name.ifPresent(peer -> to.marks().add(merge.mark(AppliedLines.of(peer))));
         }
@@ -201,7 +201,7 @@ final class UserImport {
         }
         CompletableFuture<String> name = existing.map(found -> CompletableFuture.completedFuture(found.name()))
                 .orElseGet(() -> backEnd.putUserByName(user.user()));
-        return profile.map(update -> name.thenCompose(any -> backEnd.updateUser(user.user(), update)))
+        return profile.map(update -> name.thenCompose(_ -> backEnd.updateUser(user.user(), update)))
                 .orElse(name);
     }
 }

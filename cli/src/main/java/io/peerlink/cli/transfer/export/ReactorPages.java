@@ -49,7 +49,7 @@ final class ReactorPages {
     private List<BackEnd.Reactor> read(int limit) {
         List<BackEnd.Reactor> found = new ArrayList<>();
         for (boolean more = true; more; ) {
-            String after = found.isEmpty() ? "" : found.get(found.size() - 1).peer();
+            String after = found.isEmpty() ? "" : found.getLast().peer();
             List<BackEnd.Reactor> page =
                     backEnd.reactors(group, last, after, limit).join();
             ahead.clear();

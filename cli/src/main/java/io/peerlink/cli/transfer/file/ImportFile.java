@@ -140,46 +140,55 @@ public final class ImportFile implements AutoCloseable {
     }
 
     private void add(long number, Line line, String text) {
-        if (line instanceof Line.User user) {
-            if (user.backEnd() && backEndNames.add(user.user()) && backEndNames.size() > BACK_END_NAMES_MAX) {
-                throw new InvalidLine("more than 1,000 users have the field back_end");
+        switch (line) {
+            case Line.User user -> {
+                if (user.backEnd() && backEndNames.add(user.user()) && backEndNames.size() > BACK_END_NAMES_MAX) {
+                    throw new InvalidLine("more than 1,000 users have the field back_end");
+                }
+                users.add(new Spool.Key(user.user(), DECLARED, 0, number), text);
             }
-            users.add(new Spool.Key(user.user(), DECLARED, 0, number), text);
-        } else if (line instanceof Line.OfGroup ofGroup) {
-            Room.add(rooms, number, ofGroup, text);
-        } else if (line instanceof Line.Issuer issuer) {
-            if (nameSecrets.size() + issuer.nameSecrets().size() > NAME_SECRETS_MAX) {
-                throw new InvalidLine("the file has more than 16 name_secrets");
+            case Line.OfGroup ofGroup -> Room.add(rooms, number, ofGroup, text);
+            case Line.Issuer issuer -> {
+                if (nameSecrets.size() + issuer.nameSecrets().size() > NAME_SECRETS_MAX) {
+                    throw new InvalidLine("the file has more than 16 name_secrets");
+                }
+                nameSecrets.addAll(issuer.nameSecrets());
             }
-            nameSecrets.addAll(issuer.nameSecrets());
+            default -> {}
         }
         if (firstLineForRooms == 0 && needsRooms(line)) {
             firstLineForRooms = number;
         }
-        if (line instanceof Line.Block block) {
-            users.add(new Spool.Key(block.user(), BLOCK, 0, number), block.blocked());
-            addNamedUser(number, block.user());
-            addNamedUser(number, block.blocked());
-            hasBlocks = true;
-        } else if (line instanceof Line.Reaction reaction) {
-            addNamedUser(number, reaction.user());
-            reactionCount++;
-        } else if (line instanceof Line.Group group) {
-            group.pairUsers().forEach(user -> addNamedUser(number, user));
-            group.formerReaders().forEach(user -> addNamedUser(number, user));
-        } else if (line instanceof Line.Member member) {
-            addNamedUser(number, member.user());
-        } else if (line instanceof Line.Message message) {
-            addNamedUser(number, message.sender());
-            int bytes = message.content().map(content -> content.body().size()).orElse(0);
-            largestBody = bytes > largestBody.value() ? new Numbered<>(number, bytes) : largestBody;
-            message.mentions().forEach(user -> addNamedUser(number, user));
-            if (message.hasInvalidEditTime()) {
-                warnings.putIfAbsent("edited_at is dropped where it would not be valid as sent_at", number);
+        switch (line) {
+            case Line.Block block -> {
+                users.add(new Spool.Key(block.user(), BLOCK, 0, number), block.blocked());
+                addNamedUser(number, block.user());
+                addNamedUser(number, block.blocked());
+                hasBlocks = true;
             }
-            if (message.hasReactionCounts() && firstReactionCounts == 0) {
-                firstReactionCounts = number;
+            case Line.Reaction reaction -> {
+                addNamedUser(number, reaction.user());
+                reactionCount++;
             }
+            case Line.Group group -> {
+                group.pairUsers().forEach(user -> addNamedUser(number, user));
+                group.formerReaders().forEach(user -> addNamedUser(number, user));
+            }
+            case Line.Member member -> addNamedUser(number, member.user());
+            case Line.Message message -> {
+                addNamedUser(number, message.sender());
+                int bytes =
+                        message.content().map(content -> content.body().size()).orElse(0);
+                largestBody = bytes > largestBody.value() ? new Numbered<>(number, bytes) : largestBody;
+                message.mentions().forEach(user -> addNamedUser(number, user));
+                if (message.hasInvalidEditTime()) {
+                    warnings.putIfAbsent("edited_at is dropped where it would not be valid as sent_at", number);
+                }
+                if (message.hasReactionCounts() && firstReactionCounts == 0) {
+                    firstReactionCounts = number;
+                }
+            }
+            default -> {}
         }
     }
 

@@ -282,7 +282,7 @@ public final class LineParser {
                 subject(fields, "sender"),
                 time(fields, "sent_at"),
                 retracted ? Optional.empty() : Optional.of(content(fields)),
-                messageId(fields, "in_reply_to").filter(any -> !retracted),
+                messageId(fields, "in_reply_to").filter(_ -> !retracted),
                 messageId(fields, "thread"),
                 retracted ? List.of() : mentions(fields),
                 editedAt,

@@ -62,24 +62,25 @@ public final class Room {
     /** Adds a line about a group to a spool. */
     static void add(Spool spool, long number, Line.OfGroup line, String text) {
         String name = line.group().toLowerCase(Locale.ROOT);
-        if (line instanceof Line.Message message) {
-            long time = ChronoUnit.MICROS.between(Instant.EPOCH, message.sentAt());
-            spool.add(
-                    new Spool.Key(name, ID, time, number),
-                    String.join(
-                            TAB,
-                            line.group(),
-                            message.sender(),
-                            message.id().orElse(""),
-                            message.thread().orElse("")));
-            message.inReplyTo().ifPresent(id -> spool.add(new Spool.Key(name, REPLY, 0, number), id));
-            spool.add(new Spool.Key(name, MESSAGE, time, number), text);
-        } else if (line instanceof Line.Reaction reaction) {
-            spool.add(
-                    new Spool.Key(name, REACTION, 0, number),
-                    String.join(TAB, line.group(), reaction.message(), reaction.key(), reaction.user()));
-        } else {
-            spool.add(new Spool.Key(name, line instanceof Line.Member ? MEMBER : SETTINGS, 0, number), text);
+        switch (line) {
+            case Line.Message message -> {
+                long time = ChronoUnit.MICROS.between(Instant.EPOCH, message.sentAt());
+                spool.add(
+                        new Spool.Key(name, ID, time, number),
+                        String.join(
+                                TAB,
+                                line.group(),
+                                message.sender(),
+                                message.id().orElse(""),
+                                message.thread().orElse("")));
+                message.inReplyTo().ifPresent(id -> spool.add(new Spool.Key(name, REPLY, 0, number), id));
+                spool.add(new Spool.Key(name, MESSAGE, time, number), text);
+            }
+            case Line.Reaction reaction ->
+                spool.add(
+                        new Spool.Key(name, REACTION, 0, number),
+                        String.join(TAB, line.group(), reaction.message(), reaction.key(), reaction.user()));
+            default -> spool.add(new Spool.Key(name, line instanceof Line.Member ? MEMBER : SETTINGS, 0, number), text);
         }
     }
 

@@ -56,7 +56,7 @@ final class RoomReactions {
     }
 
     private int index(String text) {
-        return indexes.computeIfAbsent(text, any -> {
+        return indexes.computeIfAbsent(text, _ -> {
             texts.add(text);
             textBytes += TEXT_OVERHEAD_BYTES + 2L * text.length();
             return texts.size() - 1;
@@ -92,7 +92,7 @@ final class RoomReactions {
             String key = texts.get(reactions[newestFirst.get(i) + KEY]);
             if (count == IMPORTED_REFERENCES_MAX || (users.size() == REACTION_KEYS_MAX && !users.containsKey(key))) {
                 complete = false;
-            } else if (users.computeIfAbsent(key, any -> new LinkedHashSet<>())
+            } else if (users.computeIfAbsent(key, _ -> new LinkedHashSet<>())
                     .add(texts.get(reactions[newestFirst.get(i) + USER]))) {
                 count++;
             }

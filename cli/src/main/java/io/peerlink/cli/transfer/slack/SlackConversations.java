@@ -48,7 +48,7 @@ final class SlackConversations {
 
     private void add(Workspace workspace, Kind kind, SlackObject listed, Set<String> admins) {
         String id = listed.text("id").orElseThrow(() -> new InvalidLine("a conversation has no id"));
-        SlackConversation conversation = byId.computeIfAbsent(id, any -> create(workspace, kind, id, listed));
+        SlackConversation conversation = byId.computeIfAbsent(id, _ -> create(workspace, kind, id, listed));
         for (String member : listed.texts("members")) {
             if (conversation.members().add(member.intern()) && ++memberships > MEMBERSHIPS_MAX) {
                 throw new InvalidLine("the export has more than 5,000,000 memberships");

@@ -74,7 +74,7 @@ final class SlackLayout {
         for (String name : files.names()) {
             Matcher day = DAY.matcher(name);
             if (day.matches()) {
-                days.computeIfAbsent(normalized(day.group(1)), any -> new ArrayList<>())
+                days.computeIfAbsent(normalized(day.group(1)), _ -> new ArrayList<>())
                         .add(name);
             } else {
                 otherFiles.add(name);

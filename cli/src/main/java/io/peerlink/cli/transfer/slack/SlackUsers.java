@@ -145,7 +145,7 @@ final class SlackUsers {
                 .filter(id -> !handles.containsKey(id))
                 .ifPresent(id -> firstNames.computeIfAbsent(
                         id,
-                        any -> label(profileName(message)
+                        _ -> label(profileName(message)
                                 .or(() -> message.object("bot_profile").text("name"))
                                 .or(() -> message.text("username"))
                                 .orElse(id))));

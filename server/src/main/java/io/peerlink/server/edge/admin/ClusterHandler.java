@@ -76,7 +76,7 @@ public final class ClusterHandler {
     private CompletableFuture<GetRouterResponse> describe(OperatorCall<GetRouterRequest> call) {
         GetRouterRequest request = call.request();
         if (request.getWithDigest()) {
-            return gate.admitReader(call, digests, any -> CompletableFuture.completedFuture(describe(request)));
+            return gate.admitReader(call, digests, _ -> CompletableFuture.completedFuture(describe(request)));
         }
         boolean readOnly = gate.requireOperator(call).readOnly();
         return CompletableFuture.completedFuture(

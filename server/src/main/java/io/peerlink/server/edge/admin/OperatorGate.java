@@ -169,7 +169,7 @@ public final class OperatorGate {
                     }
                     return null;
                 })
-                .thenCompose(any -> failure == null
+                .thenCompose(_ -> failure == null
                         ? CompletableFuture.completedFuture(answer)
                         : CompletableFuture.failedFuture(failure));
     }

@@ -101,7 +101,7 @@ public final class GroupHandler {
     private GroupView.Group find(Principal caller, StateView view, String name) {
         return view.groups()
                 .group(caller.peer(), name)
-                .filter(any -> !view.isolation(isolated).hidesGroup(name, caller.peer()))
+                .filter(_ -> !view.isolation(isolated).hidesGroup(name, caller.peer()))
                 .orElseThrow(() ->
                         new RouterException(ErrorCode.UNKNOWN_NAME, "no group has this name", "check the spelling"));
     }

@@ -55,7 +55,7 @@ public final class ImportHandler {
         writes.admission().admitImport(caller.peer());
         Map<String, User> users = new HashMap<>();
         BiFunction<String, String, User> find = (role, subject) ->
-                users.computeIfAbsent(subject, any -> reads.read(view -> user(view, caller, issuer, role, subject)));
+                users.computeIfAbsent(subject, _ -> reads.read(view -> user(view, caller, issuer, role, subject)));
         Function<String, Optional<String>> named =
                 subject -> find.apply("the user", subject).nameUnlessErased();
         Function<ImportedMessage, String> sender = message -> {

@@ -54,7 +54,7 @@ final class JwtClaims {
         boolean derivedForm = issuer.derives(name);
         boolean unverified = doubt(claim).isPresent();
         ByteString subject = text("sub")
-                .or(() -> Optional.of(claim).filter(any -> derivedForm && !unverified))
+                .or(() -> Optional.of(claim).filter(_ -> derivedForm && !unverified))
                 .map(JwtIssuers::hashSubject)
                 .orElse(ByteString.EMPTY);
         boolean reserved = derivedForm
@@ -201,10 +201,10 @@ final class JwtClaims {
     private int scopesIn(String name) {
         Object claim = claims.getClaim(name);
         List<?> words = List.of();
-        if (claim instanceof String text) {
-            words = List.of(text.split(" ", -1));
-        } else if (claim instanceof List<?> array) {
-            words = array;
+        switch (claim) {
+            case String text -> words = List.of(text.split(" ", -1));
+            case List<?> array -> words = array;
+            case null, default -> {}
         }
         int scopes = 0;
         for (Scope scope : Scope.values()) {

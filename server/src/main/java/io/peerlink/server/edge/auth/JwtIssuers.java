@@ -121,7 +121,7 @@ public final class JwtIssuers {
     public CompletableFuture<Boolean> isSuspended(String peer, Executor work) {
         return state.find(
                         view -> Optional.of(peer)
-                                .filter(any -> view.jwtOwner(peer)
+                                .filter(_ -> view.jwtOwner(peer)
                                         .filter(JwtOwner::suspended)
                                         .isEmpty()),
                         work)

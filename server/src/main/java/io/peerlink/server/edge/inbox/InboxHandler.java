@@ -146,9 +146,9 @@ public final class InboxHandler {
         }
         admission.admitAcknowledgement(peer);
         return verified(peer, cursor)
-                .thenCompose(any -> new CommandFuture<>(
-                                Outcome.Executed.class, mapper::error, "the request is safe to repeat")
-                        .submit(batcher, peer, command.apply(cursor.sequence())))
+                .thenCompose(
+                        _ -> new CommandFuture<>(Outcome.Executed.class, mapper::error, "the request is safe to repeat")
+                                .submit(batcher, peer, command.apply(cursor.sequence())))
                 .thenApply(executed -> mapper.response(executed.result()));
     }
 

@@ -71,28 +71,32 @@ final class InboxPageReader {
     }
 
     private void add(InboxEntry entry) {
-        if (entry instanceof InboxEntry.MessagesEntry run) {
-            Messages messages = FrameMapper.messages(run.messages());
-            Messages shared = messages.toBuilder().clearBodies().build();
-            for (int i = 0; i < messages.getBodiesCount(); i++) {
-                cursor = cursor.at(run.inboxSequence() + i, messages.getSentAtMs());
-                item().setMessage(shared.toBuilder()
-                        .setFirstSequence(messages.getFirstSequence() + i)
-                        .addBodies(messages.getBodies(i)));
-                // Each item repeats the headers of the run, which the state's byte limit counts only once.
-                repeatedBytes += shared.getSerializedSize();
-                if (isFull()) {
-                    return;
+        switch (entry) {
+            case InboxEntry.MessagesEntry run -> {
+                Messages messages = FrameMapper.messages(run.messages());
+                Messages shared = messages.toBuilder().clearBodies().build();
+                for (int i = 0; i < messages.getBodiesCount(); i++) {
+                    cursor = cursor.at(run.inboxSequence() + i, messages.getSentAtMs());
+                    item().setMessage(shared.toBuilder()
+                            .setFirstSequence(messages.getFirstSequence() + i)
+                            .addBodies(messages.getBodies(i)));
+                    // Each item repeats the headers of the run, which the state's byte limit counts only once.
+                    repeatedBytes += shared.getSerializedSize();
+                    if (isFull()) {
+                        return;
+                    }
                 }
             }
-        } else if (entry instanceof InboxEntry.ReceiptEntry receipt) {
-            addReceipt(receipt.inboxSequence(), FrameMapper.receipt(receipt.receipt()));
-        } else if (entry instanceof InboxEntry.NoticeEntry notice) {
-            cursor = cursor.at(notice.inboxSequence(), notice.atMs());
-            item().setNotice(FrameMapper.notice(notice));
-        } else if (entry instanceof InboxEntry.GapEntry gap) {
-            cursor = cursor.at(gap.lastSequence(), 0);
-            item().getGapBuilder().setFirst(gap.inboxSequence()).setLast(gap.lastSequence());
+            case InboxEntry.ReceiptEntry receipt ->
+                addReceipt(receipt.inboxSequence(), FrameMapper.receipt(receipt.receipt()));
+            case InboxEntry.NoticeEntry notice -> {
+                cursor = cursor.at(notice.inboxSequence(), notice.atMs());
+                item().setNotice(FrameMapper.notice(notice));
+            }
+            case InboxEntry.GapEntry gap -> {
+                cursor = cursor.at(gap.lastSequence(), 0);
+                item().getGapBuilder().setFirst(gap.inboxSequence()).setLast(gap.lastSequence());
+            }
         }
     }
 

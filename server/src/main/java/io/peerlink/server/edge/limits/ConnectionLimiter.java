@@ -109,7 +109,7 @@ public final class ConnectionLimiter {
             oldest.next().disconnect().run();
             oldest.remove();
         }
-        open.computeIfAbsent(address, any -> new HashSet<>()).add(remote);
+        open.computeIfAbsent(address, _ -> new HashSet<>()).add(remote);
         unattached.put(remote, new Unattached(now(), disconnect, false));
         return Optional.empty();
     }
@@ -169,7 +169,7 @@ public final class ConnectionLimiter {
         if (remote != null
                 && address != null
                 && open.getOrDefault(address, Set.of()).contains(remote)) {
-            attached.computeIfAbsent(address, any -> new HashMap<>()).putIfAbsent(remote, peer);
+            attached.computeIfAbsent(address, _ -> new HashMap<>()).putIfAbsent(remote, peer);
             leaveUnattached(remote, address);
         }
     }
@@ -194,10 +194,10 @@ public final class ConnectionLimiter {
         if (address != null) {
             unattached.remove(remote);
             open.computeIfPresent(
-                    address, (any, ofAddress) -> ofAddress.remove(remote) && ofAddress.isEmpty() ? null : ofAddress);
+                    address, (_, ofAddress) -> ofAddress.remove(remote) && ofAddress.isEmpty() ? null : ofAddress);
             attached.computeIfPresent(
                     address,
-                    (any, ofAddress) -> ofAddress.remove(remote) != null && ofAddress.isEmpty() ? null : ofAddress);
+                    (_, ofAddress) -> ofAddress.remove(remote) != null && ofAddress.isEmpty() ? null : ofAddress);
         }
     }
 

@@ -43,7 +43,7 @@ public final class KeyedRateLimiter<K> {
 
     /** Consumes one token for the key. Returns false, and consumes nothing, if none is available. */
     boolean take(K key) {
-        return isUnlimited() || byKey.get(key, any -> bucket(perSecond, clock)).tryConsume(1);
+        return isUnlimited() || byKey.get(key, _ -> bucket(perSecond, clock)).tryConsume(1);
     }
 
     /** Returns one token to the key's bucket. */
@@ -60,7 +60,7 @@ public final class KeyedRateLimiter<K> {
      */
     void charge(K key) {
         if (!isUnlimited()) {
-            Bucket bucket = byKey.get(key, any -> bucket(perSecond, clock));
+            Bucket bucket = byKey.get(key, _ -> bucket(perSecond, clock));
             long most = bucket.getAvailableTokens() + (long) BURST_SECONDS * perSecond;
             if (most > 0) {
                 bucket.consumeIgnoringRateLimits(Math.min(most, (perSecond + 1) / 2));

@@ -48,10 +48,10 @@ public final class PeerQuota {
     public void chargeDeliveries(List<RequestRun> runs) {
         long recipients = 0;
         for (RequestRun run : runs) {
-            if (run.result() instanceof RequestResult.Sent sent) {
-                recipients += (long) sent.recipients() * run.count();
-            } else if (run.result() instanceof RequestResult.Scheduled scheduled) {
-                recipients += scheduled.recipients();
+            switch (run.result()) {
+                case RequestResult.Sent sent -> recipients += (long) sent.recipients() * run.count();
+                case RequestResult.Scheduled scheduled -> recipients += scheduled.recipients();
+                default -> {}
             }
         }
         chargeDeliveries(recipients);

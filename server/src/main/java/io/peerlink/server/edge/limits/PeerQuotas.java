@@ -41,7 +41,7 @@ public final class PeerQuotas {
                 ? PeerQuota.UNLIMITED
                 : byPeer.get(
                         peer,
-                        any -> new PeerQuota(
+                        _ -> new PeerQuota(
                                 budget(limits.sendsPerSecond()),
                                 budget(limits.deliveriesPerSecond()),
                                 budget(limits.sendsPerSecond())));

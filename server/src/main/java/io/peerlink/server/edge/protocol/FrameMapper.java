@@ -306,24 +306,26 @@ public final class FrameMapper {
     private OutcomeRun outcome(RequestRun run) {
         OutcomeRun.Builder outcome =
                 OutcomeRun.newBuilder().setFirstSequence(run.firstSequence()).setCount(run.count());
-        if (run.result() instanceof RequestResult.Sent sent) {
-            outcome.setSent(AcceptedSends.newBuilder()
-                    .setConversation(sent.conversation())
-                    .setFirstMessageSequence(sent.firstMessageSequence())
-                    .setSentAtMs(sent.sentAtMs())
-                    .setRecipients(sent.recipients()));
-        } else if (run.result() instanceof RequestResult.Scheduled scheduled) {
-            outcome.getScheduledBuilder()
-                    .setConversation(scheduled.conversation())
-                    .setSchedule(scheduled.schedule())
-                    .setDueAtMs(scheduled.dueAtMs())
-                    .setSequence(scheduled.sequence())
-                    .setCancelled(scheduled.state() == ScheduleView.State.CANCELLED);
-            scheduled.failure().map(ErrorMapper::error).ifPresent(outcome.getScheduledBuilder()::setError);
-        } else if (run.result() instanceof RequestResult.Done done) {
-            outcome.setDone(Done.newBuilder().setSubject(done.subject()).setAtMs(done.atMs()));
-        } else if (run.result() instanceof RequestResult.Refused refused) {
-            outcome.setRefused(ErrorMapper.retryAfter(error(refused.rejection()), refused.retryAfterMs()));
+        switch (run.result()) {
+            case RequestResult.Sent sent ->
+                outcome.setSent(AcceptedSends.newBuilder()
+                        .setConversation(sent.conversation())
+                        .setFirstMessageSequence(sent.firstMessageSequence())
+                        .setSentAtMs(sent.sentAtMs())
+                        .setRecipients(sent.recipients()));
+            case RequestResult.Scheduled scheduled -> {
+                outcome.getScheduledBuilder()
+                        .setConversation(scheduled.conversation())
+                        .setSchedule(scheduled.schedule())
+                        .setDueAtMs(scheduled.dueAtMs())
+                        .setSequence(scheduled.sequence())
+                        .setCancelled(scheduled.state() == ScheduleView.State.CANCELLED);
+                scheduled.failure().map(ErrorMapper::error).ifPresent(outcome.getScheduledBuilder()::setError);
+            }
+            case RequestResult.Done done ->
+                outcome.setDone(Done.newBuilder().setSubject(done.subject()).setAtMs(done.atMs()));
+            case RequestResult.Refused refused ->
+                outcome.setRefused(ErrorMapper.retryAfter(error(refused.rejection()), refused.retryAfterMs()));
         }
         return outcome.build();
     }
@@ -371,17 +373,15 @@ public final class FrameMapper {
 
     private static Delivery delivery(InboxEntry entry) {
         Delivery.Builder delivery = Delivery.newBuilder().setInboxSequence(entry.inboxSequence());
-        if (entry instanceof InboxEntry.MessagesEntry messages) {
-            delivery.setMessages(messages(messages.messages()));
-        } else if (entry instanceof InboxEntry.ReceiptEntry receipt) {
-            delivery.setReceipt(receipt(receipt.receipt()));
-        } else if (entry instanceof InboxEntry.NoticeEntry notice) {
-            delivery.setNotice(notice(notice));
-        } else if (entry instanceof InboxEntry.GapEntry gap) {
-            delivery.setInboxSequence(gap.lastSequence())
-                    .getGapBuilder()
-                    .setFirst(gap.inboxSequence())
-                    .setLast(gap.lastSequence());
+        switch (entry) {
+            case InboxEntry.MessagesEntry messages -> delivery.setMessages(messages(messages.messages()));
+            case InboxEntry.ReceiptEntry receipt -> delivery.setReceipt(receipt(receipt.receipt()));
+            case InboxEntry.NoticeEntry notice -> delivery.setNotice(notice(notice));
+            case InboxEntry.GapEntry gap ->
+                delivery.setInboxSequence(gap.lastSequence())
+                        .getGapBuilder()
+                        .setFirst(gap.inboxSequence())
+                        .setLast(gap.lastSequence());
         }
         return delivery.build();
     }
@@ -425,15 +425,18 @@ public final class FrameMapper {
     public static Notice notice(InboxEntry.NoticeEntry entry) {
         Notice.Builder notice =
                 Notice.newBuilder().setConversation(entry.conversation()).setAtMs(entry.atMs());
-        if (entry.notice() instanceof StateView.Notice.Retracted retracted) {
-            notice.getRetractionBuilder()
-                    .setSender(retracted.sender())
-                    .setFromSequence(retracted.fromSequence())
-                    .setUpToSequence(retracted.upToSequence());
-        } else if (entry.notice() instanceof StateView.Notice.Released released) {
-            Notice.Release.Builder release =
-                    notice.getReleaseBuilder().setSchedule(released.schedule()).setSequence(released.sequence());
-            released.failure().map(ErrorMapper::error).ifPresent(release::setError);
+        switch (entry.notice()) {
+            case StateView.Notice.Retracted retracted ->
+                notice.getRetractionBuilder()
+                        .setSender(retracted.sender())
+                        .setFromSequence(retracted.fromSequence())
+                        .setUpToSequence(retracted.upToSequence());
+            case StateView.Notice.Released released -> {
+                Notice.Release.Builder release = notice.getReleaseBuilder()
+                        .setSchedule(released.schedule())
+                        .setSequence(released.sequence());
+                released.failure().map(ErrorMapper::error).ifPresent(release::setError);
+            }
         }
         return notice.build();
     }

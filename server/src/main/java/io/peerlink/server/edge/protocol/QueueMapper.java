@@ -79,7 +79,7 @@ public final class QueueMapper {
 
     /** Returns the number of jobs that a lease may take. */
     public static int jobsMax(LeaseJobsRequest request) {
-        return (int) Math.max(1, Math.min(Integer.toUnsignedLong(request.getJobsMax()), JOBS_MAX));
+        return Math.clamp(Integer.toUnsignedLong(request.getJobsMax()), 1, JOBS_MAX);
     }
 
     public static Command lease(Principal caller, LeaseJobsRequest request, long leaseId) {

@@ -56,7 +56,7 @@ public final class ScheduleMapper {
         schedule.failure().ifPresent(rejection -> scheduled.setError(ErrorMapper.error(rejection)));
         schedule.message().ifPresent(send -> scheduled.setOrderKey(MetadataMapper.orderKey(send.getMetadata())));
         schedule.message()
-                .filter(any -> withContent)
+                .filter(_ -> withContent)
                 .ifPresent(send -> scheduled.setMessage(FrameMapper.messages(new MessagesView(
                                 schedule.conversation(),
                                 0,

@@ -23,7 +23,7 @@ public final class SharedFrame {
 
     /** Returns the frame as text. Only the first call for each class of transport runs the encoder. */
     public String text(Class<?> transport, Function<RouterFrame, String> encoder) {
-        return texts.computeIfAbsent(transport, any -> encoder.apply(frame));
+        return texts.computeIfAbsent(transport, _ -> encoder.apply(frame));
     }
 
     /** Returns the frame without the bodies that the limit omits. Sessions with the same limit share the result. */
@@ -33,7 +33,7 @@ public final class SharedFrame {
         if (!(signal.hasPosted() || signal.hasSent()) || signal.getSerializedSize() <= limit.bytesMax()) {
             return this;
         }
-        return limited.computeIfAbsent(limit, any -> {
+        return limited.computeIfAbsent(limit, _ -> {
             Signal rest = BodyLimits.apply(limit, signal);
             return rest.equals(signal)
                     ? this

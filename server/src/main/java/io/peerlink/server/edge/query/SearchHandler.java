@@ -122,7 +122,7 @@ public final class SearchHandler {
     }
 
     private synchronized long turnNanos() {
-        return Math.max(TURN_NANOS_MIN, Math.min(TURN_NANOS_MAX, ROUND_NANOS / open));
+        return Math.clamp(ROUND_NANOS / open, TURN_NANOS_MIN, TURN_NANOS_MAX);
     }
 
     private synchronized QueryLimiter.Query admit(String caller, long bytes) {

@@ -147,7 +147,7 @@ public final class RelayApi implements ClientApi, BackupApi, AutoCloseable {
             } else {
                 leadership.whenDecided("", () -> decided.complete(null));
             }
-            return decided.thenApply(any -> relay.leaders()
+            return decided.thenApply(_ -> relay.leaders()
                     .refresh()
                     .filter(LeaderTracker.Tenure::acceptsRelay)
                     .map(Destination::leader));

@@ -285,16 +285,20 @@ final class AttachedSession implements DeliverySink {
 
         @Override
         public void onOutcome(Outcome outcome) {
-            if (outcome instanceof Outcome.Settled settled) {
-                writer.write(reply.apply(settled.runs()));
-                Outcome.Settled done = settled.after(lastSequenceAtAttach);
-                quota().chargeDeliveries(done.runs());
-                done.runs().forEach(AttachedSession.this::observe);
-                signals.committed(command, done.runs());
-            } else if (outcome instanceof Outcome.Refused refused) {
-                Error error = mapper.error(refused.rejection());
-                context.observer().refused(error.getCode(), count);
-                endWith(error);
+            switch (outcome) {
+                case Outcome.Settled settled -> {
+                    writer.write(reply.apply(settled.runs()));
+                    Outcome.Settled done = settled.after(lastSequenceAtAttach);
+                    quota().chargeDeliveries(done.runs());
+                    done.runs().forEach(AttachedSession.this::observe);
+                    signals.committed(command, done.runs());
+                }
+                case Outcome.Refused refused -> {
+                    Error error = mapper.error(refused.rejection());
+                    context.observer().refused(error.getCode(), count);
+                    endWith(error);
+                }
+                default -> {}
             }
             if (unsettled.addAndGet(-count) == 0 && detaching) {
                 writer.end();
@@ -309,12 +313,11 @@ final class AttachedSession implements DeliverySink {
     }
 
     private void observe(RequestRun run) {
-        if (run.result() instanceof RequestResult.Sent) {
-            context.observer().sent(run.count());
-        } else if (run.result() instanceof RequestResult.Refused refused) {
-            context.observer().refused(mapper.error(refused.rejection()).getCode(), run.count());
-        } else {
-            context.observer().done(run.count());
+        switch (run.result()) {
+            case RequestResult.Sent _ -> context.observer().sent(run.count());
+            case RequestResult.Refused refused ->
+                context.observer().refused(mapper.error(refused.rejection()).getCode(), run.count());
+            default -> context.observer().done(run.count());
         }
     }
 
@@ -396,20 +399,24 @@ final class AttachedSession implements DeliverySink {
 
         @Override
         public void onOutcome(Outcome outcome) {
-            if (outcome instanceof Outcome.CursorAdvanced advanced) {
-                if (advanced.cursor() < sequence) {
-                    // The client's frames, including pings, may have to wait until the ack completes.
-                    writer.heartbeat();
+            switch (outcome) {
+                case Outcome.CursorAdvanced advanced -> {
+                    if (advanced.cursor() < sequence) {
+                        // The client's frames, including pings, may have to wait until the ack completes.
+                        writer.heartbeat();
+                    }
+                    acks.advanced(sequence, advanced.cursor());
                 }
-                acks.advanced(sequence, advanced.cursor());
-            } else if (outcome instanceof Outcome.Refused refused) {
-                switch (refused.rejection()) {
-                    case BAD_TOKEN, WRONG_KEY, SUSPENDED -> endWith(mapper.error(refused.rejection()));
-                    // A session that erased its own peer must get that response before it ends.
-                    case ERASED -> {}
-                    default -> sendError(mapper.error(refused.rejection()));
+                case Outcome.Refused refused -> {
+                    switch (refused.rejection()) {
+                        case BAD_TOKEN, WRONG_KEY, SUSPENDED -> endWith(mapper.error(refused.rejection()));
+                        // A session that erased its own peer must get that response before it ends.
+                        case ERASED -> {}
+                        default -> sendError(mapper.error(refused.rejection()));
+                    }
+                    acks.ended();
                 }
-                acks.ended();
+                default -> {}
             }
         }
 

@@ -110,7 +110,7 @@ public final class LeaderGate {
 
     /** Returns the id of the leader that would log an attach on this router now. */
     Optional<String> leaderForAttach(String self) {
-        return isLeading() ? Optional.of(self) : leaderId.filter(any -> current);
+        return isLeading() ? Optional.of(self) : leaderId.filter(_ -> current);
     }
 
     /** Returns true if a client must attach elsewhere. {@code lost} is the address of the router that it lost, or empty. */

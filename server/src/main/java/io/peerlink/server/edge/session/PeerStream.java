@@ -496,14 +496,18 @@ public final class PeerStream implements SessionCallbacks {
         }
         attachTimeout.cancel(false);
         context.leadership().forget(onDecided);
-        if (before instanceof StreamState.Attaching attaching) {
-            attaching.holder().release();
-            context.sessions().unreserve();
-        } else if (before instanceof StreamState.Open open) {
-            open.holder().release();
-            context.limits().connections().countSessions(remote, -1);
-            open.session().close();
-            context.sessions().remove(open.session().key(), open.session().token(), this);
+        switch (before) {
+            case StreamState.Attaching attaching -> {
+                attaching.holder().release();
+                context.sessions().unreserve();
+            }
+            case StreamState.Open open -> {
+                open.holder().release();
+                context.limits().connections().countSessions(remote, -1);
+                open.session().close();
+                context.sessions().remove(open.session().key(), open.session().token(), this);
+            }
+            case null, default -> {}
         }
     }
 

@@ -169,7 +169,7 @@ public final class SessionRegistry {
     }
 
     private void release(String peer) {
-        byPeer.computeIfPresent(peer, (any, count) -> count == 1 ? null : count - 1);
+        byPeer.computeIfPresent(peer, (_, count) -> count == 1 ? null : count - 1);
     }
 
     /** @param everywhere whether no other router has room either */

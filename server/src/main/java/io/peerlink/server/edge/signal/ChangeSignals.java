@@ -66,19 +66,25 @@ final class ChangeSignals {
     private long sweeps;
 
     void add(Effect effect, Predicate<String> watches) {
-        if (effect instanceof Effect.MessagesChanged changed) {
-            put(new Subject(Kind.MESSAGES, changed.conversation(), ""), new Range(changed.first(), changed.last()));
-        } else if (effect instanceof Effect.ChannelAppended appended) {
-            put(new Subject(Kind.NEW_MESSAGES, appended.channel(), ""), Range.NONE);
-        } else if (effect instanceof Effect.Mentioned mentioned && watches.test(mentioned.peer())) {
-            put(new Subject(Kind.NEW_MESSAGES, mentioned.channel(), mentioned.peer()), Range.NONE);
-        } else if (effect instanceof Effect.MuteChanged mute && watches.test(mute.peer())) {
-            put(new Subject(Kind.MUTE, mute.conversation(), mute.peer()), Range.NONE);
-        } else if (effect instanceof Effect.GroupChanged group) {
-            put(new Subject(group.adminsOnly() ? Kind.GROUP_FOR_ADMINS : Kind.GROUP, group.group(), ""), Range.NONE);
-            if (watches.test(group.peer())) {
-                put(new Subject(Kind.GROUP, group.group(), group.peer()), Range.NONE);
+        switch (effect) {
+            case Effect.MessagesChanged changed ->
+                put(new Subject(Kind.MESSAGES, changed.conversation(), ""), new Range(changed.first(), changed.last()));
+            case Effect.ChannelAppended appended ->
+                put(new Subject(Kind.NEW_MESSAGES, appended.channel(), ""), Range.NONE);
+            case Effect.Mentioned mentioned
+            when watches.test(mentioned.peer()) ->
+                put(new Subject(Kind.NEW_MESSAGES, mentioned.channel(), mentioned.peer()), Range.NONE);
+            case Effect.MuteChanged mute
+            when watches.test(mute.peer()) -> put(new Subject(Kind.MUTE, mute.conversation(), mute.peer()), Range.NONE);
+            case Effect.GroupChanged group -> {
+                put(
+                        new Subject(group.adminsOnly() ? Kind.GROUP_FOR_ADMINS : Kind.GROUP, group.group(), ""),
+                        Range.NONE);
+                if (watches.test(group.peer())) {
+                    put(new Subject(Kind.GROUP, group.group(), group.peer()), Range.NONE);
+                }
             }
+            default -> {}
         }
     }
 

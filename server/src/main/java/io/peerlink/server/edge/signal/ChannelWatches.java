@@ -123,7 +123,7 @@ final class ChannelWatches {
         Channel channel = channels.computeIfAbsent(name, Channel::new);
         boolean isNew = channel.byPeer.isEmpty();
         channel.byPeer
-                .computeIfAbsent(watcher.peer(), any -> new CopyOnWriteArrayList<>())
+                .computeIfAbsent(watcher.peer(), _ -> new CopyOnWriteArrayList<>())
                 .add(watcher);
         watcher.channels.add(name);
         if (isNew) {
@@ -138,7 +138,7 @@ final class ChannelWatches {
 
     private void remove(Watcher watcher, String name) {
         watcher.channels.remove(name);
-        channels.computeIfPresent(name, (any, channel) -> {
+        channels.computeIfPresent(name, (_, channel) -> {
             channel.byPeer.computeIfPresent(
                     watcher.peer(),
                     (peer, watchers) -> watchers.remove(watcher) && watchers.isEmpty() ? null : watchers);
@@ -159,18 +159,22 @@ final class ChannelWatches {
 
     /** Runs on the apply thread, so it only hands off work. */
     void onApplied(Effect effect) {
-        if (effect instanceof Effect.ChannelAppended appended) {
-            Channel channel = channels.get(appended.channel());
-            if (channel != null) {
-                channel.appliedUpTo = appended.lastSequence();
-                schedule(channel);
+        switch (effect) {
+            case Effect.ChannelAppended appended -> {
+                Channel channel = channels.get(appended.channel());
+                if (channel != null) {
+                    channel.appliedUpTo = appended.lastSequence();
+                    schedule(channel);
+                }
             }
-        } else if (effect instanceof Effect.GroupChanged changed) {
-            Channel channel = channels.get(changed.group());
-            if (channel != null && (changed.peer().isEmpty() || channel.byPeer.containsKey(changed.peer()))) {
-                channel.changed.add(changed.peer());
-                schedule(channel);
+            case Effect.GroupChanged changed -> {
+                Channel channel = channels.get(changed.group());
+                if (channel != null && (changed.peer().isEmpty() || channel.byPeer.containsKey(changed.peer()))) {
+                    channel.changed.add(changed.peer());
+                    schedule(channel);
+                }
             }
+            default -> {}
         }
     }
 

@@ -122,7 +122,7 @@ public final class SignalExchange implements LinkHandler {
     @Override
     public void onMessage(String router, LinkMessage message, Consumer<LinkMessage.Builder> respond) {
         if (message.hasPresence()) {
-            update(online.computeIfAbsent(router, any -> ConcurrentHashMap.newKeySet()), message.getPresence());
+            update(online.computeIfAbsent(router, _ -> ConcurrentHashMap.newKeySet()), message.getPresence());
         } else if (message.hasTyping()) {
             ForwardedTyping typing = message.getTyping();
             signals.offerTyping(
@@ -132,7 +132,7 @@ public final class SignalExchange implements LinkHandler {
                             .setStopped(typing.getStopped())
                             .build(),
                     typing.getRecipientsList(),
-                    any -> true);
+                    _ -> true);
         }
     }
 

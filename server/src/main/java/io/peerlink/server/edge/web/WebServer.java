@@ -36,8 +36,7 @@ import java.util.function.Supplier;
 /** The web port. It speaks HTTP/1.1 on the address and with the certificate of the gRPC port. */
 public final class WebServer implements AutoCloseable {
     /** Each event loop has buffers of its own, and the log limits the throughput long before four loops do. */
-    private static final int EVENT_LOOPS =
-            Math.max(1, Math.min(4, Runtime.getRuntime().availableProcessors() / 2));
+    private static final int EVENT_LOOPS = Math.clamp(Runtime.getRuntime().availableProcessors() / 2, 1, 4);
 
     private static final int HANDSHAKE_THREADS = Math.max(2, EVENT_LOOPS);
     private static final long START_SECONDS = 60;

@@ -65,7 +65,7 @@ public final class WebhookClient implements WebhookTransport, AutoCloseable {
                 SINGLE_LABEL.matcher(destination.host()).matches() ? running.forcingSni() : running.client();
         WebhookExchange exchange =
                 new WebhookExchange(running.vertx(), client, destination, headers, Buffer.buffer(body));
-        running.context().runOnContext(any -> exchange.start(addresses, timeout));
+        running.context().runOnContext(_ -> exchange.start(addresses, timeout));
         return exchange.result();
     }
 

@@ -111,14 +111,12 @@ public final class WebhookDispatcher implements AutoCloseable {
             return;
         }
         for (Effect effect : effects) {
-            if (effect instanceof Effect.WebhookChanged changed) {
-                execute(() -> refresh(changed.owner()));
-            } else if (effect instanceof Effect.InboxAppended appended && !webhooks.isEmpty()) {
-                examine(appended.peer());
-            } else if (effect instanceof Effect.Mentioned mentioned && !webhooks.isEmpty()) {
-                examine(mentioned.peer());
-            } else if (effect instanceof Effect.ThreadsChanged changed && !webhooks.isEmpty()) {
-                examine(changed.peer());
+            switch (effect) {
+                case Effect.WebhookChanged changed -> execute(() -> refresh(changed.owner()));
+                case Effect.InboxAppended appended when !webhooks.isEmpty() -> examine(appended.peer());
+                case Effect.Mentioned mentioned when !webhooks.isEmpty() -> examine(mentioned.peer());
+                case Effect.ThreadsChanged changed when !webhooks.isEmpty() -> examine(changed.peer());
+                default -> {}
             }
         }
     }

@@ -117,7 +117,7 @@ final class DiskCleanup {
                 .limit(checkpointsKept)
                 .toList();
         // Recovery falls back to an older checkpoint if the newest is damaged, and needs the log that follows it.
-        long oldest = kept.isEmpty() ? 0 : kept.get(kept.size() - 1).position().index();
+        long oldest = kept.isEmpty() ? 0 : kept.getLast().position().index();
         purge(segments, checkpoint, shortOfSpace, Math.min(oldest, committedByAll()));
         if (!periodic) {
             return false;

@@ -91,8 +91,7 @@ final class FilePurge {
         }
         // Recovery can fall back to the oldest checkpoint, which must therefore not need the purged log.
         long needed = Math.max(progress.rewrittenAt(), segmentEnd.getAsLong());
-        if (checkpoints.isEmpty()
-                || checkpoints.get(checkpoints.size() - 1).position().index() <= needed) {
+        if (checkpoints.isEmpty() || checkpoints.getLast().position().index() <= needed) {
             return true;
         }
         if (inLog) {

@@ -85,7 +85,7 @@ final class AppendWindow {
     private void resize(long bytes, long nanos) {
         long carried = (long) ((double) bytes * targetNanos / Math.max(nanos, targetNanos / 2));
         long wanted = nanos > targetNanos ? carried : Math.max(windowBytes, carried);
-        windowBytes = Math.max(BYTES_MIN, Math.min(BYTES_MAX, wanted));
+        windowBytes = Math.clamp(wanted, BYTES_MIN, BYTES_MAX);
     }
 
     /** Records that the follower rejected a request. */

@@ -53,12 +53,19 @@ public final class CatchUpTracker implements ServerInterceptor {
     }
 
     void onRequest(Object message) {
-        if (message instanceof AppendEntriesRequestProto append && isOwnGroup(append.getServerRequest())) {
-            // The field leaderCommit is capped at the follower's position.
-            append.getCommitInfosList().forEach(info -> committed.accumulateAndGet(info.getCommitIndex(), Math::max));
-        } else if (message instanceof InstallSnapshotRequestProto chunk && isOwnGroup(chunk.getServerRequest())) {
-            long index = chunk.getSnapshotChunk().getTermIndex().getIndex();
-            target.accumulateAndGet(committed.accumulateAndGet(index, Math::max), Math::max);
+        switch (message) {
+            case AppendEntriesRequestProto append
+            when isOwnGroup(append.getServerRequest()) -> {
+                // The field leaderCommit is capped at the follower's position.
+                append.getCommitInfosList()
+                        .forEach(info -> committed.accumulateAndGet(info.getCommitIndex(), Math::max));
+            }
+            case InstallSnapshotRequestProto chunk
+            when isOwnGroup(chunk.getServerRequest()) -> {
+                long index = chunk.getSnapshotChunk().getTermIndex().getIndex();
+                target.accumulateAndGet(committed.accumulateAndGet(index, Math::max), Math::max);
+            }
+            default -> {}
         }
     }
 

@@ -77,7 +77,7 @@ public record StoredLog(Path directory) {
         if (segments.isEmpty()) {
             return false;
         }
-        Segment newest = segments.get(segments.size() - 1);
+        Segment newest = segments.getLast();
         if (newest.last.isPresent() || newest.first > checkpointIndex) {
             return newest.last.orElse(checkpointIndex) < checkpointIndex;
         }

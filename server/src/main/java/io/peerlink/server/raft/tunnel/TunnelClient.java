@@ -92,7 +92,7 @@ public final class TunnelClient implements Tunnel.Dialer, AutoCloseable {
             loop = NettyUtils.newEventLoopGroup("tunnel", 1, true);
         }
         NettyChannelBuilder builder = NettyChannelBuilder.forTarget(address)
-                .proxyDetector(any -> null)
+                .proxyDetector(_ -> null)
                 .disableRetry()
                 .directExecutor()
                 .eventLoopGroup(loop)

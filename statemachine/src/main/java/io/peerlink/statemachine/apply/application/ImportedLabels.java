@@ -71,7 +71,7 @@ final class ImportedLabels {
     }
 
     private Optional<Known> find(long sequence) {
-        return known.computeIfAbsent(sequence, any -> {
+        return known.computeIfAbsent(sequence, _ -> {
             StoredMessage stored = state.messages().find(group, sequence);
             state.chargeScan(stored == null ? 1 : stored.cost());
             return Optional.ofNullable(stored)
@@ -81,7 +81,7 @@ final class ImportedLabels {
 
     private boolean isActiveUser(String peer) {
         return isActive.computeIfAbsent(
-                peer, any -> UserApplier.isUser(issuer, state.peers().findActive(peer)));
+                peer, _ -> UserApplier.isUser(issuer, state.peers().findActive(peer)));
     }
 
     /** Writes the rows about messages that have just been appended after this sequence. */

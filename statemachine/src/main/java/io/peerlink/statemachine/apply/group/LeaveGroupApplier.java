@@ -47,7 +47,7 @@ public final class LeaveGroupApplier {
         }
 
         private void add(MessageSpan span) {
-            messages.computeIfAbsent(span.getConversation(), any -> new ArrayList<>())
+            messages.computeIfAbsent(span.getConversation(), _ -> new ArrayList<>())
                     .add(span);
         }
     }

@@ -63,7 +63,7 @@ public final class PassedMessages {
         }
 
         private void add(Span span, Interval range) {
-            Interval last = ranges.isEmpty() ? null : ranges.get(ranges.size() - 1);
+            Interval last = ranges.isEmpty() ? null : ranges.getLast();
             if (last != null && last.last() + 1 == range.first()) {
                 ranges.set(ranges.size() - 1, new Interval(last.first(), range.last()));
             } else {
@@ -77,14 +77,13 @@ public final class PassedMessages {
                 splitSenders.add(sender);
                 return;
             }
-            List<Interval> receiptRanges =
-                    senders.get(senders.size() - 1).computeIfAbsent(sender, any -> new ArrayList<>());
+            List<Interval> receiptRanges = senders.getLast().computeIfAbsent(sender, _ -> new ArrayList<>());
             if (splitSenders.remove(sender) || receiptRanges.isEmpty()) {
                 receiptRanges.add(range);
             } else {
                 receiptRanges.set(
                         receiptRanges.size() - 1,
-                        new Interval(receiptRanges.get(receiptRanges.size() - 1).first(), range.last()));
+                        new Interval(receiptRanges.getLast().first(), range.last()));
             }
         }
 

@@ -71,8 +71,8 @@ final class ReadMessages {
     }
 
     private void addToReceipt(String sender, Interval range, long sequence) {
-        List<Interval> ranges = senders.computeIfAbsent(sender, any -> new ArrayList<>());
-        Interval latest = ranges.isEmpty() ? null : ranges.get(ranges.size() - 1);
+        List<Interval> ranges = senders.computeIfAbsent(sender, _ -> new ArrayList<>());
+        Interval latest = ranges.isEmpty() ? null : ranges.getLast();
         if (splitSenders.remove(sender) || latest == null || latest.last() < range.first()) {
             ranges.add(new Interval(sequence, sequence));
         } else {

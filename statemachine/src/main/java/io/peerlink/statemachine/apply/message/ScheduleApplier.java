@@ -56,7 +56,7 @@ public final class ScheduleApplier {
             return new RequestResult.Refused(refusal);
         }
         long delayMs = Math.max(schedule.getDelayMs(), Math.max(0, schedule.getAtMs()) - state.clockMs());
-        long dueAtMs = state.clockMs() + Math.max(0, Math.min(delayMs, DELAY_MS_MAX));
+        long dueAtMs = state.clockMs() + Math.clamp(delayMs, 0, DELAY_MS_MAX);
         boolean tracked = state.entry().reached(Formats.VERSION_0_4);
         long id = state.schedules()
                 .add(

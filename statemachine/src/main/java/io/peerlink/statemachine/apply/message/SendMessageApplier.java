@@ -105,7 +105,7 @@ public final class SendMessageApplier {
                 return new RequestResult.Refused(refusal);
             }
             route = newRoute(sender, request.getTo(), kind);
-            routes.computeIfAbsent(sender, any -> new TreeMap<>()).put(request.getTo(), route);
+            routes.computeIfAbsent(sender, _ -> new TreeMap<>()).put(request.getTo(), route);
         }
         lastRoute = route;
         if (route.channel() && request.getNeedsRecipients()) {

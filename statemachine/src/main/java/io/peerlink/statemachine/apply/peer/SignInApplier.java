@@ -193,7 +193,7 @@ public final class SignInApplier {
                         : token.isSignIn() && Tokens.id(token.hash()) == Tokens.id(command.getId()))
                 .toList();
         if (command.getAll()) {
-            state.signInLinks().removeIf(peer, any -> true);
+            state.signInLinks().removeIf(peer, _ -> true);
         } else if (ended.isEmpty()) {
             return new Outcome.Refused(Rejection.UNKNOWN_SIGN_IN);
         }

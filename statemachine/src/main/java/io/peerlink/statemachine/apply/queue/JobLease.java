@@ -67,7 +67,7 @@ final class JobLease {
                     false);
         }
         List<JobRange> jobs = existing == null
-                ? takeAvailable(Math.max(1, Math.min(jobsMax, JOBS_MAX)), request.getInstance())
+                ? takeAvailable(Math.clamp(jobsMax, 1, JOBS_MAX), request.getInstance())
                 : held(existing).stream()
                         .filter(row -> !row.run().getCancelRequested())
                         .toList();
@@ -117,7 +117,7 @@ final class JobLease {
         List<JobRange> taken = new ArrayList<>();
         long jobsLeft = jobsMax;
         long bytesLeft = BYTES_MAX;
-        long rowsLeft = Math.max(ROWS_GUARANTEED, Math.min(JOBS_MAX, state.scanBudgetLeft()));
+        long rowsLeft = Math.clamp(state.scanBudgetLeft(), ROWS_GUARANTEED, JOBS_MAX);
         for (; !queue.record().getPaused() && rowsLeft > 0 && jobsLeft > 0 && bytesLeft > 0; rowsLeft--) {
             JobRange row = queue.nextAvailable();
             if (row == null) {
@@ -250,7 +250,7 @@ final class JobLease {
             return 1;
         }
         long leaseMs = leaseMs(lease);
-        long graceEndsMs = servingSinceMs + Math.max(GRACE_MS_MIN, Math.min(leaseMs, GRACE_MS_MAX));
+        long graceEndsMs = servingSinceMs + Math.clamp(leaseMs, GRACE_MS_MIN, GRACE_MS_MAX);
         if (lease.getEndsAtMs() - leaseMs < servingSinceMs && graceEndsMs > nowMs && lease.getGraces() < GRACES_MAX) {
             queue.putLease(
                     worker, id, lease.toBuilder().setEndsAtMs(graceEndsMs).setGraces(lease.getGraces() + 1));

@@ -44,7 +44,7 @@ public final class QueueApplier {
     }
 
     static long clampMs(long durationMs) {
-        return Math.max(0, Math.min(durationMs, DURATION_MS_MAX));
+        return Math.clamp(durationMs, 0, DURATION_MS_MAX);
     }
 
     /** Stores the settings of a queue whose group has just been created. */

@@ -48,7 +48,7 @@ final class ExpiringMessages {
     private record Part(String sender, Interval range, boolean expires, boolean noReceipts) {}
 
     private static void add(List<Part> parts, Part next) {
-        Part last = parts.isEmpty() ? null : parts.get(parts.size() - 1);
+        Part last = parts.isEmpty() ? null : parts.getLast();
         if (last != null
                 && last.expires() == next.expires()
                 && last.noReceipts() == next.noReceipts()
@@ -79,7 +79,7 @@ final class ExpiringMessages {
             for (Interval range : ended) {
                 extend(ranges, range, contiguous && range.first() == part.first());
             }
-            contiguous = !ended.isEmpty() && ended.get(ended.size() - 1).last() == part.last();
+            contiguous = !ended.isEmpty() && ended.getLast().last() == part.last();
         }
 
         List<Interval> ranges() {
@@ -92,8 +92,7 @@ final class ExpiringMessages {
         List<Interval> ended = new ArrayList<>();
         Map<String, ReceiptRanges> receiptsBySender = new TreeMap<>();
         Interval wanted = unconfirmed.clip(
-                parts.get(0).range().first(),
-                parts.get(parts.size() - 1).range().last());
+                parts.get(0).range().first(), parts.getLast().range().last());
         if (wanted.isEmpty()) {
             return new Ended(ended, receiptsBySender, 0);
         }
@@ -112,13 +111,10 @@ final class ExpiringMessages {
                     ? UndeliveredRanges.subtract(range.first(), range.last(), before.subList(from, before.size()))
                     : List.of();
             for (Interval interval : open) {
-                extend(
-                        ended,
-                        interval,
-                        !ended.isEmpty() && ended.get(ended.size() - 1).last() == interval.first() - 1);
+                extend(ended, interval, !ended.isEmpty() && ended.getLast().last() == interval.first() - 1);
             }
             receiptsBySender
-                    .computeIfAbsent(part.sender(), any -> new ReceiptRanges())
+                    .computeIfAbsent(part.sender(), _ -> new ReceiptRanges())
                     .add(range, part.noReceipts() ? List.of() : open);
         }
         long receipts = receiptsBySender.values().stream()
@@ -130,7 +126,7 @@ final class ExpiringMessages {
 
     private static void extend(List<Interval> ranges, Interval next, boolean continues) {
         if (continues) {
-            Interval before = ranges.remove(ranges.size() - 1);
+            Interval before = ranges.removeLast();
             ranges.add(new Interval(before.first(), next.last()));
         } else {
             ranges.add(next);

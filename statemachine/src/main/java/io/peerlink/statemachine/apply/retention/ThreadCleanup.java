@@ -122,7 +122,7 @@ public final class ThreadCleanup {
         budget.charge(1 + (long) ROWS_PER_FOLLOW * rows.size());
         if (!rows.isEmpty()) {
             return Optional.of(ByteString.copyFrom(new byte[] {(byte) table})
-                    .concat(ByteString.copyFrom(rows.get(rows.size() - 1).key())));
+                    .concat(ByteString.copyFrom(rows.getLast().key())));
         }
         return table + 1 < TABLES.size()
                 ? Optional.of(ByteString.copyFrom(new byte[] {(byte) (table + 1)}))

@@ -66,7 +66,7 @@ final class AccountErasure {
         });
         ids.forEach(id -> state.schedules().delete(peer, id));
         budget.charge(3L * ids.size());
-        erasure.setSequence(ids.isEmpty() ? 0 : ids.get(ids.size() - 1) + 1);
+        erasure.setSequence(ids.isEmpty() ? 0 : ids.getLast() + 1);
         return ids.isEmpty();
     }
 
@@ -108,7 +108,7 @@ final class AccountErasure {
                 erasure.getResumeAt().isEmpty() ? prefix : erasure.getResumeAt().toByteArray();
         var rows = state.transaction().page(Tables.REACTIONS, from, KeyCodec.endOf(prefix), ROWS_PER_STEP / 4);
         for (var row : rows) {
-            new Reactions(state, KeyCodec.nameAt(row.key(), prefix.length), row.lastNumber()).remove(peer, any -> true);
+            new Reactions(state, KeyCodec.nameAt(row.key(), prefix.length), row.lastNumber()).remove(peer, _ -> true);
             erasure.setResumeAt(ByteString.copyFrom(row.key()));
         }
         budget.charge(10L * rows.size());

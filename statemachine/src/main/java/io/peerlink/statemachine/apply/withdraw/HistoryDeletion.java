@@ -67,7 +67,7 @@ public final class HistoryDeletion {
                 return false;
             }
             partsBySender
-                    .computeIfAbsent(span.sender(), any -> new ArrayList<>())
+                    .computeIfAbsent(span.sender(), _ -> new ArrayList<>())
                     .add(new Withdrawals.Part(range, span.noReceipts()));
         }
         bytes += run.bytes();

@@ -114,7 +114,7 @@ final class RetractionNotices {
             }
         }
         rows += 2L * peers.size();
-        return peers.size() < PEERS_PER_PAGE ? Optional.empty() : Optional.of(peers.get(peers.size() - 1));
+        return peers.size() < PEERS_PER_PAGE ? Optional.empty() : Optional.of(peers.getLast());
     }
 
     private Stream<String> names(Table<?> table, String afterPeer) {

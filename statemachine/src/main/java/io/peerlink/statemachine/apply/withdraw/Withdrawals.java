@@ -75,9 +75,7 @@ final class Withdrawals {
         String peer = participant.peer();
         Interval wanted = participant
                 .membership()
-                .clip(
-                        parts.get(0).range().first(),
-                        parts.get(parts.size() - 1).range().last());
+                .clip(parts.get(0).range().first(), parts.getLast().range().last());
         rows++;
         if (wanted.isEmpty()) {
             return;

@@ -147,7 +147,7 @@ public final class Figures {
     public static Figures read(Path file) {
         try {
             List<String> lines = Files.readAllLines(file);
-            JsonObject object = lines.isEmpty() ? null : GSON.fromJson(lines.get(lines.size() - 1), JsonObject.class);
+            JsonObject object = lines.isEmpty() ? null : GSON.fromJson(lines.getLast(), JsonObject.class);
             if (object != null && object.has("rate")) {
                 return new Figures(object);
             }

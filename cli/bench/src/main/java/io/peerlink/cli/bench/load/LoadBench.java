@@ -226,7 +226,7 @@ public final class LoadBench implements AutoCloseable {
                 .identity(Identity.generate(run + name))
                 .maxInFlight(Math.max(1, inFlight))
                 .maxBufferedBytes(Long.MAX_VALUE)
-                .credit(Math.max(CREDIT_MIN, Math.min(CREDIT_MAX, CREDIT_ALL / plan.receivers())))
+                .credit(Math.clamp(CREDIT_ALL / plan.receivers(), CREDIT_MIN, CREDIT_MAX))
                 .connectTimeout(TIMEOUT)
                 .requestTimeout(TIMEOUT)
                 .agent("peerlink-bench");

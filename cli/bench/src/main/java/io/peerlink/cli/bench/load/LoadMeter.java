@@ -44,7 +44,7 @@ public final class LoadMeter {
             seconds.incrementAndGet((int) Math.min(SECONDS_MAX - 1, TimeUnit.NANOSECONDS.toSeconds(now - from)));
         }
         if (from != Long.MAX_VALUE && dueNanos - from >= 0 && (until == Long.MAX_VALUE || dueNanos - until < 0)) {
-            micros.recordValue(Math.min(LONGEST_MICROS, Math.max(1, (now - dueNanos) / 1_000)));
+            micros.recordValue(Math.clamp((now - dueNanos) / 1_000, 1, LONGEST_MICROS));
         }
     }
 
@@ -60,7 +60,7 @@ public final class LoadMeter {
 
     /** Returns the event count of each full second. A window shorter than a second has one entry. */
     public List<Long> eachSecond() {
-        long whole = Math.min(SECONDS_MAX, Math.max(1, TimeUnit.NANOSECONDS.toSeconds(until - from)));
+        long whole = Math.clamp(TimeUnit.NANOSECONDS.toSeconds(until - from), 1, SECONDS_MAX);
         return IntStream.range(0, (int) whole)
                 .mapToObj(i -> (long) seconds.get(i))
                 .toList();

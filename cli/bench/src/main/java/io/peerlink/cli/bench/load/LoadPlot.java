@@ -68,7 +68,7 @@ public final class LoadPlot {
             for (HistogramIterationValue step : micros.percentiles(STEPS_PER_HALF)) {
                 double percentile = step.getPercentileLevelIteratedTo();
                 if (percentile < 100) {
-                    lines.computeIfAbsent(name, any -> new ArrayList<>())
+                    lines.computeIfAbsent(name, _ -> new ArrayList<>())
                             .add(new Point(100 / (100 - percentile), step.getValueIteratedTo() / 1e3));
                 }
             }

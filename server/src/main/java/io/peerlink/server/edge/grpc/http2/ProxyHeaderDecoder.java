@@ -41,11 +41,13 @@ final class ProxyHeaderDecoder extends ByteToMessageDecoder {
             return;
         }
         Optional<ConnectionCloseReason> refusal = Optional.empty();
-        if (header instanceof ProxyHeader.Complete complete) {
-            in.skipBytes(complete.length());
-            refusal = complete.client().flatMap(admit);
-        } else if (header instanceof ProxyHeader.Invalid) {
-            refusal = Optional.of(ConnectionCloseReason.PROTOCOL_ERROR);
+        switch (header) {
+            case ProxyHeader.Complete complete -> {
+                in.skipBytes(complete.length());
+                refusal = complete.client().flatMap(admit);
+            }
+            case ProxyHeader.Invalid _ -> refusal = Optional.of(ConnectionCloseReason.PROTOCOL_ERROR);
+            default -> {}
         }
         if (refusal.isPresent()) {
             refused = true;

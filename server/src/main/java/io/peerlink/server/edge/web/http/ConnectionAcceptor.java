@@ -53,7 +53,7 @@ public final class ConnectionAcceptor extends NioTransport implements Transport 
 
     private ConnectionSweep sweepOf(EventLoop loop) {
         return sweeps.computeIfAbsent(
-                loop, any -> new ConnectionSweep(loop, context.config().connections()));
+                loop, _ -> new ConnectionSweep(loop, context.config().connections()));
     }
 
     /** Closes the port, but not its connections. */

@@ -121,23 +121,26 @@ public final class RequestRouter {
         String limit =
                 ErrorMapper.limit(services.context().config().connections().headerBytes(), "connections.header-bytes");
         Problem problem;
-        if (cause instanceof TooLongHttpHeaderException) {
-            services.context().observer().callRefused(CallRefusalReason.HEADERS_TOO_LARGE);
-            problem = new Problem(
-                    431,
-                    ErrorCode.BAD_REQUEST,
-                    "the headers are too large" + limit,
-                    "remove cookies, which the API does not use, or other large headers; or raise the limit");
-        } else if (cause instanceof TooLongHttpLineException) {
-            problem = new Problem(
-                    414,
-                    ErrorCode.BAD_REQUEST,
-                    "the URL is too long" + limit,
-                    "shorten the query, for example by listing fewer names");
-        } else {
-            problem = Problem.badRequest(
-                    "the request is not valid HTTP/1.1",
-                    "check the request line and the headers; gRPC clients must use the client port");
+        switch (cause) {
+            case TooLongHttpHeaderException _ -> {
+                services.context().observer().callRefused(CallRefusalReason.HEADERS_TOO_LARGE);
+                problem = new Problem(
+                        431,
+                        ErrorCode.BAD_REQUEST,
+                        "the headers are too large" + limit,
+                        "remove cookies, which the API does not use, or other large headers; or raise the limit");
+            }
+            case TooLongHttpLineException _ ->
+                problem = new Problem(
+                        414,
+                        ErrorCode.BAD_REQUEST,
+                        "the URL is too long" + limit,
+                        "shorten the query, for example by listing fewer names");
+            case null, default -> {
+                problem = Problem.badRequest(
+                        "the request is not valid HTTP/1.1",
+                        "check the request line and the headers; gRPC clients must use the client port");
+            }
         }
         request.response().putHeader("Connection", "close");
         cycle(request).refuse(problem);

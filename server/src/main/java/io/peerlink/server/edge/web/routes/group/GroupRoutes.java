@@ -72,7 +72,7 @@ public final class GroupRoutes {
     public static Optional<Long> retentionMs(JsonFields fields) {
         return fields.optionalText("retention")
                 .filter("default"::equals)
-                .map(any -> 0L)
+                .map(_ -> 0L)
                 .or(() -> fields.duration("retention").map(SendRequest::ttlMs));
     }
 
