@@ -42,7 +42,8 @@ lock_directory() {
 needs_build() {
   [ ! -f "$PEERLINK_HOME/lib/.built" ] \
     || [ -n "$(find "$CHECKOUT"/*/src/main "$CHECKOUT"/*/pom.xml "$CHECKOUT/pom.xml" "$CHECKOUT/conf" \
-      "$CHECKOUT/cli/bench/src/main" "$CHECKOUT/cli/bench/pom.xml" "$CHECKOUT/server/console/src" "$CHECKOUT/server/chat/src" "$CHECKOUT/client/js/src" \
+      "$CHECKOUT/cli/bench/src/main" "$CHECKOUT/cli/bench/pom.xml" "$CHECKOUT/client/js/src" \
+      "$CHECKOUT"/server/{ui,chat,console}/src "$CHECKOUT/server/scripts" "$CHECKOUT/server/package-lock.json" \
       -newer "$PEERLINK_HOME/lib/.built" -type f 2> /dev/null | head -n 1)" ]
 }
 
@@ -51,6 +52,11 @@ build() {
   if ! command -v mvn > /dev/null; then
     echo "error: PeerLink is not built yet and Maven (mvn) is not on the PATH" >&2
     echo "hint: install Maven 3.10 or newer, or use a packaged distribution" >&2
+    return 1
+  fi
+  if [[ ! $(node --version 2> /dev/null) =~ ^v([0-9]+) ]] || [ "${BASH_REMATCH[1]}" -lt 26 ]; then
+    echo "error: PeerLink must be built, and Node.js 26 or newer is not on the PATH" >&2
+    echo "hint: install Node.js 26 with npm, or use a packaged distribution, which needs only Java" >&2
     return 1
   fi
   echo "Building PeerLink (first use or changed sources; the very first time takes a few minutes) ..." >&2

@@ -76,6 +76,13 @@
               <delete dir="${project.build.directory}/dist/docs"/><delete dir="${project.build.directory}/dist/client"/>
               <delete dir="${project.build.directory}/dist/ops"/><delete dir="${project.build.directory}/dist/proto"/></target></configuration>
           </execution>
+          <execution><id>sbom-of-npm</id><phase>prepare-package</phase><goals><goal>run</goal></goals>
+            <configuration><skip>${sbom.skip}</skip><target>
+              <exec executable="node" failonerror="true">
+                <arg file="${project.basedir}/../server/scripts/sbom.ts"/><arg file="${project.build.directory}/sbom/SBOM.cdx.json"/>
+              </exec>
+            </target></configuration>
+          </execution>
           <!-- Says when the build began, to the millisecond, as it may follow a clone at once: what is edited meanwhile is newer. The files carry the reproducible build's fixed time. -->
           <execution><id>stamp</id><phase>package</phase><goals><goal>run</goal></goals>
             <configuration><target>

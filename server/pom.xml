@@ -24,11 +24,6 @@
     <dependency><groupId>io.netty</groupId><artifactId>netty-transport-native-epoll</artifactId><classifier>linux-x86_64</classifier><scope>runtime</scope></dependency>
     <dependency><groupId>io.netty</groupId><artifactId>netty-transport-native-epoll</artifactId><classifier>linux-aarch_64</classifier><scope>runtime</scope></dependency>
     <dependency><groupId>io.vertx</groupId><artifactId>vertx-web</artifactId></dependency>
-    <!-- Browser libraries of the console and the chat app: Preact with htm, uPlot, a Markdown lexer and a QR encoder. -->
-    <dependency><groupId>org.mvnpm</groupId><artifactId>htm</artifactId><scope>runtime</scope></dependency>
-    <dependency><groupId>org.webjars.npm</groupId><artifactId>uplot</artifactId><scope>runtime</scope></dependency>
-    <dependency><groupId>org.webjars.npm</groupId><artifactId>marked</artifactId><scope>runtime</scope></dependency>
-    <dependency><groupId>org.webjars.npm</groupId><artifactId>qr-creator</artifactId><scope>runtime</scope></dependency>
     <!-- The JSON form of session frames on a WebSocket. -->
     <dependency><groupId>com.google.protobuf</groupId><artifactId>protobuf-java-util</artifactId></dependency>
     <dependency><groupId>com.bucket4j</groupId><artifactId>bucket4j_jdk17-core</artifactId></dependency>
@@ -57,23 +52,30 @@
         <includes><include>peerlink.conf</include></includes>
         <targetPath>io/peerlink/server/config</targetPath>
       </resource>
-      <!-- The chat app, the console, and the JavaScript client that they import. -->
-      <resource>
-        <directory>${project.basedir}/chat/src</directory>
-        <targetPath>io/peerlink/server/console/chat</targetPath>
-      </resource>
-      <resource>
-        <directory>${project.basedir}/console/src</directory>
-        <targetPath>io/peerlink/server/console/src</targetPath>
-      </resource>
+      <!-- Pages import the JavaScript client from the router. -->
       <resource>
         <directory>${project.basedir}/../client/js/src</directory>
-        <targetPath>io/peerlink/server/console/peerlink</targetPath>
+        <targetPath>io/peerlink/server/web/console/peerlink</targetPath>
       </resource>
     </resources>
     <plugins>
       <plugin><groupId>org.codehaus.mojo</groupId><artifactId>build-helper-maven-plugin</artifactId></plugin>
       <plugin><groupId>io.github.ascopes</groupId><artifactId>protobuf-maven-plugin</artifactId></plugin>
+      <plugin>
+        <artifactId>maven-antrun-plugin</artifactId>
+        <executions>
+          <execution><id>bundle-web</id><phase>generate-resources</phase><goals><goal>run</goal></goals>
+            <configuration><target>
+              <ant antfile="web-build.xml" target="bundle">
+                <property name="output" value="${project.build.outputDirectory}/io/peerlink/server/web"/>
+              </ant>
+            </target></configuration>
+          </execution>
+          <execution><id>test-web</id><phase>test</phase><goals><goal>run</goal></goals>
+            <configuration><skip>${skipTests}</skip><target><ant antfile="web-build.xml" target="test"/></target></configuration>
+          </execution>
+        </executions>
+      </plugin>
     </plugins>
   </build>
 </project>

@@ -59,7 +59,7 @@ stop_engine() {
 import_base_images() {
   local root=$work/base java program programs=() name
   java=${JAVA_HOME:-$(dirname "$(dirname "$(readlink -f "$(command -v java)")")")}
-  mkdir -p "$root"/{etc,opt/java/openjdk,root,tmp,usr/{bin,lib,lib64,local/bin,sbin},var/lib}
+  mkdir -p "$root"/{etc,opt/java/openjdk,root,tmp,usr/{bin,lib,lib64,local/bin,sbin,share/maven},var/lib}
   chmod 1777 "$root/tmp"
   ln -s usr/bin usr/lib usr/lib64 usr/sbin "$root"
   for program in bash cat chmod cp dirname env find grep groupadd gzip head install ln locale mkdir mktemp mv readlink rm sed sh sleep tail \

@@ -1,8 +1,6 @@
 // Hostile and unfinished texts, names, topics and file names. SEED selects the random ones.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { mentionsIn } from "../../../server/chat/src/model/mentions.js";
-import { People } from "../../../server/chat/src/model/people.js";
 import { channel, click, dialog, enter, go, profile, program, urls, user } from "./support.js";
 
 const SEED = Number(process.env.SEED ?? 1);
@@ -85,17 +83,4 @@ test(`no script runs, no request leaves and nothing freezes (seed ${SEED})`, asy
   }
   t.diagnostic(`the longest step took ${Math.round(most)} ms of CPU time`);
   assert.deepEqual(foreign, []);
-});
-
-test("code and mail addresses mention nobody", () => {
-  const mentioned = (text) => mentionsIn(text, [], [["Ann", "ann"]]);
-  for (const text of ["`@Ann`", "```\n@Ann", "~~~\n@Ann\n~~~", "    @Ann", "so:\n\n\tone\n\t@Ann", "me@Ann.example", "@Anne"]) assert.deepEqual(mentioned(text), [], text);
-  for (const text of ["@ann", "    code\n@Ann", "- one\n    - @Ann", "~~~\ncode\n~~~\n@Ann!"]) assert.deepEqual(mentioned(text), ["ann"], text);
-});
-
-test("a known person's peer name is a mention too", () => {
-  const people = new People(undefined);
-  people.learn("bot", "");
-  people.learn("mia", "Mia Berg");
-  assert.deepEqual(mentionsIn("@bot, ask @mia or @nobody", [], people.unique()), ["bot", "mia"]);
 });

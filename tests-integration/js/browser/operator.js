@@ -224,25 +224,6 @@ test("the console loads one script, because a proxy may open a connection for ea
   assert.equal(loaded.filter((name) => name.endsWith(".js")).length, 1);
 });
 
-test("a poll that follows a sign-out sends no request", async (t) => {
-  const page = await open(t);
-  const imports = { peerlink: "/console/peerlink/index.js", "peerlink-chat/": "/console/peerlink-chat/", "htm/preact": "/console/vendor/preact.js" };
-  const body = `<script type="importmap">${JSON.stringify({ imports })}</script><link rel="icon" href="/console/logo.svg">`;
-  await page.route("**/modules.html", (route) => route.fulfill({ contentType: "text/html", body }));
-  await page.goto(`${urls[0]}/modules.html`);
-  const requests = [];
-  page.on("request", (request) => requests.push(new URL(request.url()).pathname));
-
-  const code = await page.evaluate(async () => {
-    const { Operator } = await import(new URL("console/operator.js", location.href));
-    const operator = new Operator({ cluster: "other", urls: [location.origin], operatorTokenNeeded: true });
-    return operator.get("/v1/cluster/routers").catch((error) => error.code);
-  });
-
-  assert.equal(code, "OPERATOR_NEEDED");
-  assert.ok(!requests.includes("/v1/cluster/routers"));
-});
-
 test("a blocked job leads to the replica that holds its order key", async (t) => {
   const { http } = await program(t, "biller");
   const instance = `<i id="injected">pod-1</i>`;

@@ -59,6 +59,7 @@ final class BillOfMaterialsIT {
     @Tag("extended")
     void sbomListsExactlyTheShippedJars() throws IOException {
         Set<String> listed = components()
+                .filter(component -> !isFromNpm(component))
                 .map(component -> component.get("name").getAsString() + "-"
                         + component.get("version").getAsString() + ".jar")
                 .collect(Collectors.toCollection(TreeSet::new));
@@ -66,6 +67,21 @@ final class BillOfMaterialsIT {
         assertThat(jars())
                 .extracting(jar -> jar.getFileName().toString().replaceFirst("-linux-\\w+", ""))
                 .hasSameElementsAs(listed);
+    }
+
+    @Test
+    @Tag("extended")
+    void everyBundledNpmLibraryIsListedWithTheTextOfItsLicence() throws IOException {
+        String page = Files.readString(DISTRIBUTION.resolve("licenses/README.md"));
+
+        assertThat(components().filter(BillOfMaterialsIT::isFromNpm))
+                .extracting(component -> component.get("name").getAsString())
+                .contains("preact")
+                .allSatisfy(name -> assertThat(page).contains("[" + name + "]("));
+    }
+
+    private static boolean isFromNpm(JsonObject component) {
+        return component.get("purl").getAsString().startsWith("pkg:npm/");
     }
 
     @Test

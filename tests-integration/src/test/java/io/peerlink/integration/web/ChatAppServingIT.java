@@ -68,7 +68,7 @@ final class ChatAppServingIT {
         assertThat(headOf("chat.example.com", "/console"))
                 .startsWith("HTTP/1.1 200")
                 .contains("text/html");
-        assertThat(get(COMMUNITY, "/").expect(200).body()).contains("console/main.bundle.js");
+        assertThat(get(COMMUNITY, "/").expect(200).body()).contains("console/main.js");
     }
 
     @Test
@@ -91,6 +91,6 @@ final class ChatAppServingIT {
     void theSettingRemovesTheAppAndKeepsTheConsole() throws Exception {
         get(WITHOUT_APP, "/chat/").expect(404);
         get(WITHOUT_APP, "/chat/element.js").expect(404);
-        get(WITHOUT_APP, "/console/main.bundle.js").expect(200);
+        get(WITHOUT_APP, "/console/main.js").expect(200);
     }
 }

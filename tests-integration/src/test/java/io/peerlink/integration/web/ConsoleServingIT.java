@@ -77,15 +77,13 @@ final class ConsoleServingIT {
     }
 
     @Test
-    void servesEverySourceFileAndLibrary() throws Exception {
-        assertServed(Path.of("../server/console/src"), "/console/");
-        assertServed(Path.of("../server/chat/src"), "/console/peerlink-chat/");
+    void servesItsBundlesAndTheJavaScriptClient() throws Exception {
         assertServed(Path.of("../client/js/src"), "/console/peerlink/");
-        HttpResponse<String> preact = request("GET", "/console/vendor/preact.js");
-        assertThat(preact.body()).contains("as useState");
-        assertThat(header(preact, "Content-Type")).startsWith("text/javascript");
-        assertThat(request("GET", "/console/vendor/uplot.js").body()).contains("uPlot as default");
-        HttpResponse<String> css = request("GET", "/console/vendor/uplot.css");
+        HttpResponse<String> script = request("GET", "/console/main.js");
+        assertThat(script.body()).contains("sourceMappingURL=main.js.map");
+        assertThat(header(script, "Content-Type")).startsWith("text/javascript");
+        assertThat(request("GET", "/console/main.js.map").body()).contains("console/src/main.tsx");
+        HttpResponse<String> css = request("GET", "/console/console.css");
         assertThat(css.body()).contains(".uplot");
         assertThat(header(css, "Content-Type")).startsWith("text/css");
     }

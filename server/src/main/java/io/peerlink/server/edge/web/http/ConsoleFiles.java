@@ -3,7 +3,6 @@ package io.peerlink.server.edge.web.http;
 import com.google.protobuf.ByteString;
 import io.peerlink.server.config.ServerConfig;
 import io.peerlink.server.edge.auth.Signatures;
-import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -14,7 +13,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.zip.GZIPOutputStream;
@@ -24,62 +22,29 @@ import java.util.zip.GZIPOutputStream;
  * memory, so the size of the packaged files bounds the cache. Thread-safe.
  */
 public final class ConsoleFiles {
-    private static final String ROOT = "/io/peerlink/server/console/";
-    private static final String PAGE = ROOT + "src/index.html";
-    private static final String SCRIPT = ROOT + "src/main.bundle.js";
-    private static final String UPLOT = "/META-INF/resources/webjars/uplot/1.6.30/dist/";
+    /** The build puts each file below this directory, at its path on the web port. */
+    private static final String ROOT = "/io/peerlink/server/web";
 
-    private static final String CHAT = ROOT + "chat/";
-    /** The console's name for the app's directory. */
-    private static final String CHAT_MODULES = "peerlink-chat/";
-
-    private static final String CHAT_PAGE = CHAT + "index.html";
-    private static final String CHAT_SCRIPT = CHAT + "element.bundle.js";
-
-    private static final String PREACT = "/META-INF/resources/_static/htm/3.1.1/preact/standalone.module.js";
-    private static final String MARKED = "/META-INF/resources/webjars/marked/18.1.3/lib/marked.esm.js";
-
-    /** The entry module of each script that is linked on its first request. */
-    private static final Map<String, String> ENTRIES =
-            Map.of(SCRIPT, ROOT + "src/main.js", CHAT_SCRIPT, CHAT + "element.js");
-
-    private static final Map<String, String> PACKAGES = Map.ofEntries(
-            Map.entry("peerlink", ROOT + "peerlink/index.js"),
-            Map.entry(CHAT_MODULES, CHAT),
-            Map.entry("htm/preact", PREACT),
-            Map.entry("marked", MARKED),
-            Map.entry("uplot", UPLOT + "uPlot.esm.js"));
-
-    private static final Map<String, String> CHAT_FILES = Map.of(
-            "/chat/", CHAT_PAGE,
-            "/chat/element.js", CHAT_SCRIPT,
-            "/chat/chat.css", CHAT + "chat.css",
-            "/chat/page.css", CHAT + "page.css",
-            "/chat/icon.svg", CHAT + "icon.svg",
-            "/chat/manifest.json", CHAT + "manifest.json",
-            "/chat/worker.js", CHAT + "worker.js",
-            "/chat/qr.js", "/META-INF/resources/webjars/qr-creator/1.0.0/dist/qr-creator.es6.min.js");
-
-    /** The versions in these paths are those in the POM. */
-    private static final Map<String, String> VENDOR = Map.of(
-            "vendor/preact.js",
-            PREACT,
-            "vendor/marked.js",
-            MARKED,
-            "vendor/uplot.js",
-            UPLOT + "uPlot.esm.js",
-            "vendor/uplot.css",
-            UPLOT + "uPlot.min.css");
+    private static final String PAGE = ROOT + "/console/index.html";
+    private static final String CHAT_PAGE = ROOT + "/chat/index.html";
 
     private static final Map<String, String> CONTENT_TYPES = Map.of(
-            "html", "text/html; charset=utf-8",
-            "js", "text/javascript; charset=utf-8",
-            "css", "text/css; charset=utf-8",
-            "json", "application/manifest+json",
-            "svg", "image/svg+xml");
+            "html",
+            "text/html; charset=utf-8",
+            "js",
+            "text/javascript; charset=utf-8",
+            "css",
+            "text/css; charset=utf-8",
+            "json",
+            "application/manifest+json",
+            "map",
+            "application/json",
+            "svg",
+            "image/svg+xml");
 
     /** A directory name cannot contain a dot, and nothing is percent-decoded, so no path can leave its root. */
-    private static final Pattern ASSET = Pattern.compile("/console/((?:[\\w-]+/){0,8}[\\w-][\\w.-]*\\.(?:js|css|svg))");
+    private static final Pattern ASSET =
+            Pattern.compile("/(?:chat|console)/(?:[\\w-]+/){0,8}[\\w-][\\w.-]*\\.(?:js|css|svg|json|map)");
 
     /** A content security policy has no syntax for other hosts, such as IPv6 addresses. */
     private static final Pattern POLICY_SOURCE = Pattern.compile("https?://[a-z0-9.-]+(:[0-9]+)?");
@@ -111,22 +76,17 @@ public final class ConsoleFiles {
 
     /** Returns the class path resource for a request path, which need not exist; empty if no file can have this path. */
     Optional<String> resource(String path) {
-        if (path.startsWith("/chat/")) {
-            return Optional.ofNullable(servesChat ? CHAT_FILES.get(path) : null);
+        if (path.startsWith("/chat/") && !servesChat) {
+            return Optional.empty();
+        }
+        if (path.equals("/chat/")) {
+            return Optional.of(CHAT_PAGE);
         }
         // Without a final slash, the page's relative addresses are the same for both.
         if (path.equals("/") || path.equals("/console")) {
             return Optional.of(PAGE);
         }
-        Matcher asset = ASSET.matcher(path);
-        if (!asset.matches()) {
-            return Optional.empty();
-        }
-        String name = asset.group(1);
-        if (name.startsWith(CHAT_MODULES)) {
-            return Optional.of(CHAT + name.substring(CHAT_MODULES.length()));
-        }
-        return Optional.of(VENDOR.getOrDefault(name, ROOT + (name.startsWith("peerlink/") ? "" : "src/") + name));
+        return ASSET.matcher(path).matches() ? Optional.of(ROOT + path) : Optional.empty();
     }
 
     Optional<Content> cached(String resource) {
@@ -135,8 +95,7 @@ public final class ConsoleFiles {
 
     /** Reads a resource into the cache. It blocks, so do not call it on an event loop. */
     Optional<Content> load(String resource) throws IOException {
-        String entry = ENTRIES.get(resource);
-        Optional<ByteString> found = entry == null ? read(resource) : Optional.of(link(entry));
+        Optional<ByteString> found = read(resource);
         if (found.isEmpty()) {
             return Optional.empty();
         }
@@ -154,15 +113,6 @@ public final class ConsoleFiles {
                 isPage ? Optional.of(policy()) : Optional.empty());
         cache.put(resource, content);
         return Optional.of(content);
-    }
-
-    private static ByteString link(String entry) throws IOException {
-        return ByteString.copyFromUtf8(ModuleBundle.of(
-                entry,
-                PACKAGES,
-                path -> read(path)
-                        .orElseThrow(() -> new FileNotFoundException(path))
-                        .toStringUtf8()));
     }
 
     private static Optional<ByteString> read(String resource) throws IOException {

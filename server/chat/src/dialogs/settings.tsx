@@ -1,0 +1,145 @@
+import { Dialog } from "@peerlink/ui/dialog.tsx";
+import { fieldsOf } from "@peerlink/ui/forms.ts";
+import { useAction, usePoll, useStore } from "@peerlink/ui/hooks.ts";
+import { ErrorNote, polled } from "@peerlink/ui/states.tsx";
+import { useState } from "preact/hooks";
+import { useChat } from "../context.ts";
+import { canNotify, notificationsWanted } from "../model/notifier.ts";
+import { explaining } from "../model/words.ts";
+import { Avatar, Name } from "../ui/person.tsx";
+import { Devices } from "./devices.tsx";
+
+const THEMES = { "": "Automatic", light: "Light", dark: "Dark" };
+
+export function SettingsDialog({ onClose }: { onClose: () => void }) {
+  const { host } = useChat();
+  return (
+    <Dialog title="Settings" onClose={onClose}>
+      <ProfileForm />
+      <Notifications />
+      {host.setTheme && <Theme />}
+      <Blocked />
+      {host.account && <Devices account={host.account} />}
+    </Dialog>
+  );
+}
+
+/** Asks a user without a display name for one. */
+export function NameDialog({ onClose }: { onClose: () => void }) {
+  return (
+    <Dialog title="What should people call you?" onClose={onClose}>
+      <ProfileForm onSaved={onClose} />
+    </Dialog>
+  );
+}
+
+function ProfileForm({ onSaved }: { onSaved?: () => void }) {
+  const { session } = useChat();
+  const { http, people } = session;
+  const profile = usePoll(() => http.profile(), []);
+  const [saved, setSaved] = useState(false);
+  const save = useAction(async (event: SubmitEvent) => {
+    const { display_name, description } = fieldsOf(event);
+    if (!display_name) return;
+    await http
+      .setProfile({ display_name, description, tags: profile.data?.tags })
+      .catch(explaining({ NOT_PERMITTED: "You cannot change your name here. Ask the person who runs this chat." }));
+    people.learn(session.name, display_name);
+    setSaved(true);
+    onSaved?.();
+  });
+  return polled(profile, ({ display_name, description }) => (
+    <form class="stack" onSubmit={save.run} onInput={() => setSaved(false)}>
+      <label>
+        Your name
+        <input name="display_name" required maxlength={64} dir="auto" autocomplete="name" defaultValue={display_name} />
+      </label>
+      <label>
+        About you (optional)
+        <input name="description" maxlength={200} dir="auto" autocomplete="off" defaultValue={description} />
+      </label>
+      <ErrorNote error={save.error} />
+      <div class="row end">
+        <span class="muted" role="status">
+          {saved && "Saved"}
+        </span>
+        <button class="button primary" disabled={save.busy}>
+          Save
+        </button>
+      </div>
+    </form>
+  ));
+}
+
+function Notifications() {
+  const [, setChanges] = useState({});
+  const permission = canNotify() ? Notification.permission : undefined;
+  const onChange = async (event: Event) => {
+    notificationsWanted.value = (event.target as HTMLInputElement).checked;
+    if (notificationsWanted.value) await Notification.requestPermission();
+    setChanges({});
+  };
+  const hints = {
+    undefined: "This browser cannot show them here. On an iPhone, add the chat to your home screen first.",
+    denied: "Your browser blocks them. Allow notifications in its settings for this site.",
+  };
+  return (
+    <label class="check divided">
+      <input
+        type="checkbox"
+        checked={permission === "granted" && notificationsWanted.value}
+        disabled={!permission || permission === "denied"}
+        onChange={onChange}
+      />
+      <span>
+        Notifications
+        <small class="muted">
+          {hints[permission as keyof typeof hints] ??
+            "For mentions, replies and direct messages, while the chat is open in a tab."}
+        </small>
+      </span>
+    </label>
+  );
+}
+
+function Theme() {
+  const { host } = useChat();
+  return (
+    <div class="row spread divided">
+      <span>Appearance</span>
+      <div class="choice" role="group" aria-label="Appearance">
+        {Object.entries(THEMES).map(([theme, label]) => (
+          <button aria-pressed={theme === (host.theme ?? "")} onClick={() => host.setTheme?.(theme)}>
+            {label}
+          </button>
+        ))}
+      </div>
+    </div>
+  );
+}
+
+function Blocked() {
+  const { session, overlays } = useChat();
+  const { blocked } = useStore(session);
+  const entry = (peer: string) => (
+    <li key={peer}>
+      <span class="person">
+        <Avatar peer={peer} />
+        <span class="label">
+          <Name peer={peer} />
+        </span>
+      </span>
+      <button class="button small" onClick={() => session.setBlocked(peer, false).catch(overlays.fail)}>
+        Unblock
+      </button>
+    </li>
+  );
+  return (
+    blocked.size > 0 && (
+      <>
+        <h3 class="divided">Blocked people</h3>
+        <ul class="entries">{[...blocked].map(entry)}</ul>
+      </>
+    )
+  );
+}

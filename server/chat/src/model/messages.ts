@@ -1,0 +1,88 @@
+// What the views need to know about a message, whichever response it came from.
+import type { StoredMessage, TimelineMessage } from "peerlink";
+
+export type Message = TimelineMessage;
+
+export const MARKDOWN = "text/markdown; charset=utf-8";
+const PICTURES = ["image/png", "image/jpeg", "image/gif", "image/webp", "image/avif"];
+
+/** Returns a content type without its parameters. */
+export const mediaType = (contentType: string) => contentType.split(";")[0].trim().toLowerCase();
+
+/** Browsers run no script in these formats, unlike in SVG. */
+export const isPicture = (contentType: string) => PICTURES.includes(mediaType(contentType));
+
+export const isText = (contentType: string) => /^(text\/.*|application\/(.+\+)?json|)$/.test(mediaType(contentType));
+
+export const isSealed = (contentType: string) => mediaType(contentType) === "application/peerlink-e2ee";
+
+/**
+ * Returns the name under which a person sees a conversation: the other person's, or the group's.
+ * @param id of a conversation or of a message
+ */
+export function roomOf(id: string, self: string) {
+  const [first, second = first] = id.split("/")[0].split("~");
+  return first === self ? second : first;
+}
+
+/** Returns the route that shows a message in its place. */
+export function routeTo({ id, thread, sequence }: Message, self: string) {
+  return { room: roomOf(id, self), thread, at: sequence };
+}
+
+/** Converts a message of the HTTP API to the form that a timeline has. */
+export function fromStored(json: StoredMessage): Message {
+  const [conversation, sequence] = json.id.split("/");
+  const body =
+    json.body_base64 === undefined
+      ? new TextEncoder().encode(json.text)
+      : Uint8Array.from(atob(json.body_base64), (byte) => byte.charCodeAt(0));
+  return {
+    key: json.id,
+    id: json.id,
+    conversation,
+    sequence: Number(sequence),
+    sender: json.sender,
+    group: json.group,
+    sentAt: new Date(json.sent_at),
+    editedAt: json.edited_at && !json.content_type.includes("stream=") ? new Date(json.edited_at) : undefined,
+    contentType: json.content_type,
+    headers: json.headers ?? {},
+    inReplyTo: json.in_reply_to,
+    thread: json.thread,
+    mentions: json.mentions,
+    replies: json.replies,
+    omittedBytes: json.omitted_bytes,
+    body,
+    text: json.text ?? "",
+    pending: false,
+    retracted: json.retracted ?? false,
+    withheld: json.withheld ?? false,
+    imported: json.imported ?? false,
+    reactions: json.reactions ?? [],
+    states: undefined,
+    changing: false,
+    error: undefined,
+  };
+}
+
+/** Returns one line for a list, a quotation or a notification. */
+export function excerpt({
+  contentType,
+  text,
+  retracted,
+  withheld,
+}: {
+  contentType: string;
+  text: string;
+  retracted?: boolean;
+  withheld?: boolean;
+}) {
+  if (retracted) return "Deleted message";
+  if (withheld) return "Edited after you left";
+  if (isPicture(contentType)) return "(picture)";
+  if (!isText(contentType)) return isSealed(contentType) ? "Encrypted message" : "(file)";
+  const start = text.slice(0, 300);
+  const plain = mediaType(contentType) === "text/markdown" ? start.replace(/```\w*|\*\*|`|^[>#]+ /gm, "") : start;
+  return plain.replace(/\s+/g, " ").trim();
+}

@@ -1,0 +1,149 @@
+import { Saved } from "@peerlink/ui/saved.ts";
+import { excerpt, fromStored, routeTo } from "./messages.ts";
+import { attention, badge } from "./rooms.ts";
+import type { Navigation, Route } from "./routes.ts";
+import type { ChatSession } from "./session.ts";
+
+export interface Source {
+  key: string;
+  name: string;
+  thread: number | "none";
+  last: number;
+  firstUnread: number;
+  count: number;
+  onlyMentions: boolean;
+}
+
+/** A tab that shows the message has this long to mark it as read. */
+const GRACE_MS = 1_000;
+const SHOWN_PER_SOURCE_MAX = 5;
+
+export const notificationsWanted = new Saved("localStorage", "chat.notifications", true);
+export const canNotify = () => "Notification" in globalThis && isSecureContext;
+
+/** Shows one browser notification for each mention, reply and direct message. Only the tab that holds the user's lock shows them. */
+export class Notifier {
+  #session;
+  #navigation;
+  /** The last message that each room and thread has been checked for. */
+  #checked: Map<string, number> = new Map();
+  /** Set once both lists have loaded. What was unread before is not announced. */
+  #startedAt: number | undefined;
+  #leads = false;
+  #timer: ReturnType<typeof setTimeout> | undefined;
+  #closing = new AbortController();
+
+  constructor(session: ChatSession, navigation: Navigation) {
+    this.#session = session;
+    this.#navigation = navigation;
+    if (!canNotify()) return;
+    const { signal } = this.#closing;
+    const closed = new Promise((resolve) => signal.addEventListener("abort", resolve));
+    const lead = () => {
+      this.#leads = true;
+      return closed;
+    };
+    navigator.locks.request(`peerlink.${session.storage}notifier`, { signal }, lead).catch(() => {});
+    for (const list of [session.conversations, session.threads])
+      void closed.then(list.subscribe(() => this.#onChange()));
+    navigator.serviceWorker?.addEventListener("message", ({ data }) => data?.route && navigation.go(data.route), {
+      signal,
+    });
+  }
+
+  close() {
+    clearTimeout(this.#timer);
+    this.#closing.abort();
+  }
+
+  #onChange() {
+    if (this.#startedAt !== undefined) {
+      this.#timer ||= setTimeout(() => this.#check(), GRACE_MS);
+    } else if (this.#session.conversations.loaded && this.#session.threads.loaded) {
+      const sources = this.#sources();
+      this.#startedAt = Math.max(0, ...this.#session.conversations.items.map((room) => room.activeAt?.getTime() ?? 0));
+      this.#checked = new Map(sources.map(({ key, last }) => [key, last]));
+    }
+  }
+
+  #sources(): Source[] {
+    const session = this.#session;
+    const rooms = session.conversations.items.map((room) => ({
+      ...room,
+      thread: "none" as const,
+      last: room.lastMessage,
+      level: attention(room),
+    }));
+    const threads = session.threads.items.map((thread) => ({
+      ...thread,
+      last: thread.lastReply,
+      level: attention(session.listed(thread.name), true),
+    }));
+    return [...rooms, ...threads].map((each) => ({
+      key: each.key,
+      name: each.name,
+      thread: each.thread,
+      last: each.last?.sequence ?? 0,
+      firstUnread: each.firstUnread ?? 0,
+      count: badge(each, each.level),
+      onlyMentions: each.level === "mentions",
+    }));
+  }
+
+  #check() {
+    this.#timer = undefined;
+    const before = this.#checked;
+    const sources = this.#sources();
+    this.#checked = new Map(sources.map(({ key, last }) => [key, Math.max(last, before.get(key) ?? 0)]));
+    if (!this.#leads || Notification.permission !== "granted" || !notificationsWanted.value) return;
+    for (const source of sources) {
+      const after = Math.max(before.get(source.key) ?? 0, source.firstUnread - 1);
+      if (source.count > 0 && source.last > after) this.#announce(source, after).catch(() => {});
+    }
+  }
+
+  async #announce({ name, thread, last, onlyMentions }: Source, after: number) {
+    const { http, people, blocked, name: self } = this.#session;
+    const page = await http.history(name, {
+      before: last + 1,
+      limit: 20,
+      max_body: 0,
+      ...(onlyMentions ? { mentions: "me" } : { thread }),
+    });
+    const messages = page.messages
+      .map(fromStored)
+      .filter(
+        (message) =>
+          message.sequence > after &&
+          (message.thread ?? "none") === thread &&
+          message.sentAt.getTime() > (this.#startedAt ?? 0),
+      )
+      .filter(({ sender, retracted }) => sender !== self && !blocked.has(sender) && !retracted)
+      .slice(-SHOWN_PER_SOURCE_MAX);
+    await people.load(messages.map(({ sender }) => sender));
+    for (const message of messages) {
+      const author = people.nameOf(message.sender);
+      const room = this.#session.titleOf(name);
+      await this.#show(
+        room === author ? author : `${author} in ${room}`,
+        { body: excerpt(message), tag: message.id },
+        routeTo(message, self),
+      );
+    }
+  }
+
+  async #show(title: string, options: NotificationOptions, route: Route) {
+    try {
+      const notification = new Notification(title, options);
+      notification.onclick = () => {
+        focus();
+        this.#navigation.go(route);
+        notification.close();
+      };
+    } catch {
+      // Phones show notifications only through a service worker, which the app's own page registers.
+      const registration = await navigator.serviceWorker?.getRegistration();
+      await registration?.showNotification(title, { ...options, data: { route } });
+    }
+  }
+}

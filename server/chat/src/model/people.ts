@@ -1,0 +1,99 @@
+import { Store } from "@peerlink/ui/store.ts";
+import type { HttpApi } from "peerlink";
+
+const PEOPLE_MAX = 20_000;
+const NAMES_PER_REQUEST = 100;
+/** No signal reports a new display name. */
+const KEPT_MS = 5 * 60_000;
+const RETRY_MS = 3_000;
+
+const isDerived = (peer: string) => /\.[0-9a-f]{32}$/.test(peer);
+
+/** The display names of the people on the screen. The names that one render asks for share a request. */
+export class People extends Store {
+  /** Whether each display name is followed by the account name, as an operator needs it. */
+  showsAccounts = false;
+  #http;
+  /** A name is undefined until its first response. */
+  #known: Map<string, { displayName: string | undefined; dueAt: number }> = new Map();
+  /** The people with each display name. */
+  #bearers: Map<string, Set<string>> = new Map();
+  #wanted: Set<string> = new Set();
+
+  constructor(http: HttpApi) {
+    super();
+    this.#http = http;
+  }
+
+  /** Returns the name to show. It is empty while it is being read, so that no derived name flashes up. */
+  nameOf(peer: string) {
+    const known = this.#known.get(peer);
+    if (!known || Date.now() > known.dueAt) this.#want(peer, known?.displayName);
+    if (known?.displayName) return known.displayName;
+    if (!isDerived(peer) || this.showsAccounts) return peer;
+    return known?.displayName === undefined ? "" : "Unnamed member";
+  }
+
+  /** Returns a few characters that tell this person from others with the same display name; otherwise nothing. */
+  distinction(peer: string) {
+    const displayName = this.#known.get(peer)?.displayName;
+    if (this.showsAccounts) return displayName ? peer : "";
+    if (displayName === undefined || (this.#bearers.get(displayName)?.size ?? 0) < 2) return "";
+    if (isDerived(peer)) return peer.slice(-4);
+    return displayName ? peer : "";
+  }
+
+  /** Returns the unambiguous names of the known people, as pairs of a name and the peer: unique display names first, then peer names. */
+  unique() {
+    const displayNames = [...this.#bearers].flatMap(([name, peers]) =>
+      name && peers.size === 1 ? [[name, [...peers][0]]] : [],
+    );
+    return [...displayNames, ...[...this.#known.keys()].map((peer) => [peer, peer])] as [string, string][];
+  }
+
+  /** Records a name that another response has shown. */
+  learn(peer: string, displayName: string | undefined = "") {
+    const before = this.#known.get(peer)?.displayName;
+    this.#drop(peer);
+    this.#known.set(peer, { displayName, dueAt: Date.now() + KEPT_MS });
+    this.#bearers.set(displayName, (this.#bearers.get(displayName) ?? new Set()).add(peer));
+    if (this.#known.size > PEOPLE_MAX) this.#drop(this.#known.keys().next().value ?? "");
+    if (before !== displayName) this.changed();
+  }
+
+  /** Reads these names unless they are known. */
+  async load(peers: string[]) {
+    const unknown = peers.filter((peer) => this.#known.get(peer)?.displayName === undefined);
+    if (unknown.length > 0) await this.#read(unknown.slice(0, NAMES_PER_REQUEST));
+  }
+
+  #drop(peer: string) {
+    const name = this.#known.get(peer)?.displayName ?? "";
+    this.#known.delete(peer);
+    if (this.#bearers.get(name)?.delete(peer) && this.#bearers.get(name)?.size === 0) this.#bearers.delete(name);
+  }
+
+  /** @param displayName the previous one */
+  #want(peer: string, displayName: string | undefined) {
+    this.#known.set(peer, { displayName, dueAt: Infinity });
+    if (this.#wanted.add(peer).size > 1) return;
+    setTimeout(() => {
+      const peers = [...this.#wanted];
+      this.#wanted.clear();
+      while (peers.length > 0) void this.#read(peers.splice(0, NAMES_PER_REQUEST));
+    });
+  }
+
+  async #read(peers: string[]) {
+    try {
+      const found = new Map(
+        (await this.#http.profiles(peers)).peers.map((profile) => [profile.peer, profile.display_name]),
+      );
+      for (const peer of peers) this.learn(peer, found.get(peer) ?? this.#known.get(peer)?.displayName);
+    } catch {
+      for (const peer of peers)
+        this.#known.set(peer, { displayName: this.#known.get(peer)?.displayName, dueAt: Date.now() + RETRY_MS });
+      setTimeout(() => this.changed(), RETRY_MS + 100);
+    }
+  }
+}

@@ -1,0 +1,195 @@
+import { detailsOf } from "@peerlink/ui/errors.ts";
+import { forget, Saved, savedKeys } from "@peerlink/ui/saved.ts";
+import { Store } from "@peerlink/ui/store.ts";
+import { HttpApi, newSignInKey, SignInApi, signInSecret, withoutSignIn } from "peerlink";
+import type { Site } from "../model/connection.ts";
+import { storageOf } from "../model/session.ts";
+import { explaining } from "../model/words.ts";
+
+/** The cluster that last accepted a credential, and its issuers at that time. */
+export interface Home {
+  history?: string;
+  issuers: string[];
+}
+
+export interface Credential {
+  name: string;
+  token: string;
+  home?: Home;
+}
+
+export interface OpenedLink {
+  secret: string;
+  key: string;
+  attempted?: boolean;
+  displayName?: string;
+}
+
+const STORAGE_KEY = "chat.account";
+const REFUSALS = ["BAD_TOKEN", "WRONG_KEY"];
+const PROVIDER_WORDS = {
+  BAD_SIGN_IN: "The sign-in took too long or was interrupted. Try again.",
+  NOT_PERMITTED: "This account cannot sign in here. Ask the person who runs this chat.",
+};
+
+/** Whether the routers do not accept the token that a request carried. */
+export const isRefusal = (error: unknown) => REFUSALS.includes(detailsOf(error).code ?? "");
+
+/** This browser's credential, and the sign-in that is in progress. All tabs share the account. */
+export class Account extends Store {
+  /** Why the last sign-in failed or ended. */
+  error: unknown;
+  /** True while a return from the provider is being checked. */
+  finishing = false;
+  /** The token that was last refused, but not by the cluster that issued it. */
+  #stranded: string | undefined;
+  #site;
+  #credential = new Saved<Credential | undefined>("localStorage", STORAGE_KEY, undefined);
+  /** The link leaves the address at once, and waits here for the click. With its key, a reload can repeat the request. */
+  #link = new Saved<OpenedLink | undefined>("sessionStorage", "chat.link", undefined);
+  /** What the user wanted to see before the provider's page. It also outlasts a refusal there. */
+  #destination = new Saved("sessionStorage", "chat.destination", "");
+  #closing = new AbortController();
+
+  constructor(site: Site) {
+    super();
+    this.#site = site;
+    const { signal } = this.#closing;
+    addEventListener("storage", ({ key }) => (key === null || key === `peerlink.${STORAGE_KEY}`) && this.changed(), {
+      signal,
+    });
+    addEventListener("hashchange", () => this.#takeLink(), { signal });
+    this.#takeLink();
+    if (new URLSearchParams(location.search).has("state")) void this.#finish();
+  }
+
+  get credential() {
+    return this.#credential.value;
+  }
+
+  /** True while the sign-in is kept although the routers at this address refuse it. */
+  get isStranded() {
+    return this.#stranded !== undefined && this.#stranded === this.credential?.token;
+  }
+
+  get link() {
+    return this.#link.value;
+  }
+
+  close() {
+    this.#closing.abort();
+  }
+
+  async api() {
+    return new SignInApi({ url: await this.#site.urls() });
+  }
+
+  async redeemLink(displayName?: string) {
+    const link = this.link as OpenedLink;
+    this.#link.value = { ...link, attempted: true, displayName };
+    await this.#enter(await (await this.api()).redeemLink(link.secret, { displayName, idempotencyKey: link.key }));
+    this.dropLink();
+  }
+
+  dropLink() {
+    this.error = undefined;
+    this.#link.value = undefined;
+    this.changed();
+  }
+
+  /** @param invitation the secret of a link for new users */
+  async startWithProvider(issuer: string, invitation?: string) {
+    this.#destination.value = location.hash;
+    location.assign((await (await this.api()).start(issuer, { invitation })).url);
+  }
+
+  /** @param http the session's, which knows a router that works */
+  async signOut({ signIns }: HttpApi, everywhere: boolean) {
+    const credential = this.credential as Credential;
+    await (everywhere ? signIns.endAll() : signIns.signOut());
+    this.#leave(undefined);
+    history.replaceState(null, "", location.pathname);
+    // The session saves its unsent messages when it closes.
+    setTimeout(() => savedKeys(storageOf(credential.name)).forEach(forget), 500);
+  }
+
+  /** Notes which cluster has accepted the sign-in. */
+  async accepted(token: string) {
+    this.#stranded = undefined;
+    try {
+      const home = await this.#readHome(token);
+      const credential = this.credential;
+      if (!home.refuses && credential?.token === token)
+        this.#credential.value = { ...credential, home: { history: home.history, issuers: home.issuers } };
+    } catch {
+      // The next connection notes it.
+    }
+  }
+
+  /**
+   * Forgets a refused sign-in if its own cluster has ended it. The drafts stay for the user's next sign-in. Any other cluster, or one
+   * that lacks the issuer, is an operator's slip, after whose repair the token works again.
+   */
+  async refused(token: string, error: unknown) {
+    const now = await this.#readHome(token).catch(() => undefined);
+    if (this.credential?.token !== token || !now?.refuses) return;
+    const { home } = this.credential;
+    if (home?.history && home.history === now.history && home.issuers.every((issuer) => now.issuers.includes(issuer)))
+      return this.#leave(error);
+    this.#stranded = token;
+    this.changed();
+  }
+
+  /** The cluster may have been exchanged since it accepted or refused the token, so the token is presented again. */
+  async #readHome(token: string) {
+    const { history, issuers } = await (await this.api()).methods();
+    const refuses = await new HttpApi({ url: await this.#site.urls(), token }).me().then(
+      () => false,
+      (error) => isRefusal(error) || Promise.reject(error),
+    );
+    return { history, issuers: issuers.map(({ issuer }) => issuer), refuses };
+  }
+
+  #leave(error: unknown) {
+    this.#credential.value = undefined;
+    this.error = error;
+    this.changed();
+  }
+
+  async #enter({ name, token }: Credential) {
+    const former = this.credential;
+    this.#credential.value = { name, token };
+    this.error = undefined;
+    this.changed();
+    // A sign-in whose token this browser has forgotten would stay in its user's list.
+    if (former && former.token !== token)
+      new HttpApi({ url: await this.#site.urls(), token: former.token }).signIns.signOut().catch(() => {});
+  }
+
+  #takeLink() {
+    const secret = signInSecret(location.href);
+    if (!secret) return;
+    if (this.link?.secret !== secret) this.#link.value = { secret, key: newSignInKey() };
+    this.error = undefined;
+    history.replaceState(null, "", withoutSignIn(location.href));
+    this.changed();
+  }
+
+  async #finish() {
+    const returned = location.href;
+    history.replaceState(null, "", withoutSignIn(returned));
+    if (this.#destination.value) location.replace(this.#destination.value);
+    this.finishing = true;
+    try {
+      const signIn = await (await this.api()).finish(returned).catch(explaining(PROVIDER_WORDS));
+      if (signIn) {
+        await this.#enter(signIn);
+        this.#link.value = undefined;
+      }
+    } catch (error) {
+      this.error = error;
+    }
+    this.finishing = false;
+    this.changed();
+  }
+}

@@ -1,0 +1,71 @@
+import { useStore } from "@peerlink/ui/hooks.ts";
+import { Memo } from "@peerlink/ui/memo.ts";
+import type { TimelineItem } from "peerlink";
+import { useMemo, useState } from "preact/hooks";
+import { useChat } from "../context.ts";
+import { isPicture, isSealed, isText, mediaType } from "../model/messages.ts";
+import { renderMarkdown } from "../text/markdown.tsx";
+import { decorator } from "../text/marks.tsx";
+import { codeBlock, renderPlain } from "../text/plain.tsx";
+import { FileCard, Picture } from "./attachments.tsx";
+
+/** Bounds the layout time of a message, until its reader asks for the rest. */
+const CHARACTERS_MAX = 12_000;
+/** A browser's time to break a word into lines grows with the square of its length. */
+const WORD_MAX = 2_000;
+
+/** Returns how many characters of a text are shown at first. */
+function shownLength(text: string) {
+  const long = [...text.slice(0, CHARACTERS_MAX).matchAll(/\S+|\s+/g)].find(([run]) => run.length > WORD_MAX);
+  return long ? long.index + WORD_MAX : CHARACTERS_MAX;
+}
+
+/** `query` marks the words of a search. */
+export function Body({ message, query }: { message: TimelineItem; query?: string }) {
+  const note = (text: string) => <p class="omitted">{text}</p>;
+  if (!message.pending && message.placeholder) return note("The start of this thread is not available.");
+  if (!message.pending && message.retracted) return note("This message was deleted.");
+  if (!message.pending && message.withheld) return note("This message was edited after you left.");
+  if (isSealed(message.contentType)) return note("This message is encrypted for another app.");
+  if (isPicture(message.contentType)) return <Picture message={message} />;
+  return isText(message.contentType) ? <Text message={message} query={query} /> : <FileCard message={message} />;
+}
+
+function Text({
+  message: { text, contentType, mentions = [] },
+  query = "",
+}: {
+  message: TimelineItem;
+  query?: string;
+}) {
+  const { people, name: self } = useChat().session;
+  useStore(mentions.length > 0 ? people : undefined);
+  const [whole, setWhole] = useState(false);
+  const names: [string, string][] = mentions.flatMap((peer) => [
+    [people.nameOf(peer), peer] as [string, string],
+    [peer, peer],
+  ]);
+  const length = useMemo(() => (text.length > WORD_MAX ? shownLength(text) : text.length), [text]);
+  const nodes = () => {
+    const decorate = decorator(names, self, query);
+    const shown = whole ? text : text.slice(0, length);
+    const type = mediaType(contentType);
+    if (/json|xml|yaml/.test(type)) return codeBlock(shown, decorate);
+    return (type === "text/markdown" && shown.length <= CHARACTERS_MAX ? renderMarkdown : renderPlain)(shown, decorate);
+  };
+  const isEmoji =
+    text.length <= 16 && /^(?:\p{Extended_Pictographic}|\p{Emoji_Modifier}|\u200d|\ufe0f| )+$/u.test(text);
+  return (
+    <>
+      <Memo
+        inputs={[text, contentType, names.join("\n"), query, whole]}
+        render={() => <div class={isEmoji ? "text large" : "text"}>{nodes()}</div>}
+      />
+      {text.length > length && !whole && (
+        <button class="text-button" onClick={() => setWhole(true)}>
+          Show the rest
+        </button>
+      )}
+    </>
+  );
+}

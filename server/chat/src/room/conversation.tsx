@@ -1,0 +1,146 @@
+// The messages and the composer of a room or a thread.
+import { hasKeyboard } from "@peerlink/ui/forms.ts";
+import { useStore } from "@peerlink/ui/hooks.ts";
+import type { Timeline } from "peerlink";
+import type { ComponentChildren } from "preact";
+import { useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
+import { useChat } from "../context.ts";
+import { isAdmin } from "../model/rooms.ts";
+import type { TimelinePlace } from "../model/timelines.ts";
+import { Composer, type ComposerHandle } from "./composer.tsx";
+import { isEditable } from "./message-actions.tsx";
+import { MessageList, type Place } from "./message-list.tsx";
+import type { RoomFacts } from "./room.tsx";
+
+/**
+ * Opens a timeline at a linked message, at the first unread one, or at its end.
+ * @param conversation its id; undefined if the user has not taken part yet
+ * @param firstUnread the line for new messages stays where it was when the view opened
+ */
+export function useOpenTimeline(
+  place: TimelinePlace,
+  conversation: string | undefined,
+  firstUnread: number | undefined,
+  linked: { sequence: number; marked: boolean } | undefined,
+) {
+  const { session, navigation } = useChat();
+  const [line] = useState(firstUnread);
+  const [open] = useState(() => {
+    const start = linked?.sequence ?? line;
+    return session.timelines.open(place, conversation && start ? `${conversation}/${start}` : undefined);
+  });
+  useLayoutEffect(() => open.close, []);
+  const { timeline } = open;
+
+  const target = useRef(linked ?? (line ? { sequence: line, marked: false } : undefined));
+  const visit = useRef(navigation.visits);
+  if (visit.current !== navigation.visits) {
+    visit.current = navigation.visits;
+    const isLoaded = timeline.items.some((item) => !item.pending && item.sequence === linked?.sequence);
+    if (linked && (linked.marked || !isLoaded)) target.current = linked;
+    if (linked && conversation && !isLoaded) void timeline.loadAround(`${conversation}/${linked.sequence}`);
+  }
+  return { timeline: useStore(timeline), firstUnread: line, target: target.current };
+}
+
+export interface ConversationProps {
+  open: ReturnType<typeof useOpenTimeline>;
+  room: RoomFacts;
+  label: string;
+  placeholder: string;
+  /** Renders what stands above the first message. */
+  start: (place: Place, editing: string | undefined) => ComponentChildren;
+}
+
+export function Conversation({
+  open: { timeline, firstUnread, target },
+  room,
+  label,
+  placeholder,
+  start,
+}: ConversationProps) {
+  const { session, host } = useChat();
+  const { info, isGroup, isChannel, isQueue, obstacle } = room;
+  const AboveComposer = host.extras?.AboveComposer;
+  const composer = useRef<ComposerHandle>(null);
+  const [editing, setEditing] = useState<string | undefined>(undefined);
+  const [dragging, setDragging] = useState(false);
+  const canWrite = !obstacle;
+  const place = useMemo(() => {
+    const edit = (id: string | undefined) => {
+      setEditing(id);
+      if (!id && hasKeyboard()) composer.current?.focus();
+    };
+    return {
+      timeline,
+      canWrite,
+      isAdmin: isAdmin(info),
+      hasTicks: !isChannel,
+      isQueue,
+      edit,
+      quote: (id: string) => composer.current?.quote(id),
+    };
+  }, [timeline, canWrite, isAdmin(info), isChannel, isQueue]);
+
+  const editLast = () =>
+    setEditing(
+      timeline.items.flatMap((item) => (!item.pending && isEditable(item, session.name) ? [item.id] : [])).at(-1),
+    );
+  const onDrag = (event: DragEvent) => {
+    if (!canWrite || !event.dataTransfer?.types.includes("Files")) return;
+    event.preventDefault();
+    setDragging(event.type === "dragover");
+    if (event.type === "drop") composer.current?.attach([...event.dataTransfer.files]);
+  };
+  return (
+    <div
+      class={dragging ? "conversation dragging" : "conversation"}
+      onDragOver={onDrag}
+      onDragLeave={onDrag}
+      onDrop={onDrag}
+    >
+      <MessageList
+        place={place}
+        label={label}
+        start={start(place, editing)}
+        firstUnread={firstUnread}
+        target={target}
+        editing={editing}
+      />
+      <div class="below">
+        {AboveComposer && timeline.thread === "none" && <AboveComposer name={timeline.name} />}
+        {obstacle ? (
+          <div class="obstacle" role="status">
+            {obstacle}
+          </div>
+        ) : (
+          <Composer
+            timeline={timeline}
+            isGroup={isGroup && !isQueue}
+            isQueue={isQueue}
+            placeholder={placeholder}
+            editLast={editLast}
+            handle={composer}
+          />
+        )}
+        <Typists timeline={timeline} />
+      </div>
+    </div>
+  );
+}
+
+function Typists({ timeline }: { timeline: Timeline }) {
+  const { people, blocked } = useChat().session;
+  useStore(people);
+  const typists = timeline.thread === "none" ? timeline.typists.filter((peer) => !blocked.has(peer)) : [];
+  const names = typists.slice(0, 3).map((peer) => <bdi>{people.nameOf(peer)}</bdi>);
+  const sentence = [
+    null,
+    <>{names[0]} is typing…</>,
+    <>
+      {names[0]} and {names[1]} are typing…
+    </>,
+    "Several people are typing…",
+  ][names.length];
+  return <p class="typing">{sentence}</p>;
+}

@@ -1,0 +1,88 @@
+import { counted } from "@peerlink/ui/format.ts";
+import { usePoll, useStore } from "@peerlink/ui/hooks.ts";
+import { Icon } from "@peerlink/ui/icon.tsx";
+import { Failure, Loading } from "@peerlink/ui/states.tsx";
+import { useEffect, useMemo } from "preact/hooks";
+import { useChat } from "../context.ts";
+import { fromStored } from "../model/messages.ts";
+import { Link } from "../ui/link.tsx";
+import { Conversation, type ConversationProps, useOpenTimeline } from "./conversation.tsx";
+import { MessageRow } from "./message.tsx";
+import type { RoomFacts } from "./room.tsx";
+
+export function ThreadPane({ room, root, at }: { room: RoomFacts; root: number; at?: number }) {
+  const { session, navigation, overlays } = useChat();
+  const id = `${room.conversation}/${root}`;
+  const followed = useStore(session.threads).items.find(({ key }) => key === id);
+  const linked = at && at !== root ? { sequence: at, marked: true } : undefined;
+  const open = useOpenTimeline({ name: room.name, thread: root }, room.conversation, followed?.firstUnread, linked);
+  const { timeline } = open;
+
+  const thread = usePoll(() => session.http.thread(id, { max_body: 0 }), [followed !== undefined]);
+  useEffect(() => session.onMessagesChanged((name) => (name ?? room.name) === room.name && thread.reload()), []);
+  const message = useMemo(() => thread.data?.root && fromStored(thread.data.root), [JSON.stringify(thread.data?.root)]);
+  const following = thread.data?.following;
+  const toggle = () => session.http[following ? "leaveThread" : "followThread"](id).then(thread.reload, overlays.fail);
+  const replies = thread.data?.replies ?? 0;
+
+  const start: ConversationProps["start"] = (place, editing) => (
+    <>
+      {message ? (
+        <div class="thread-root">
+          <MessageRow
+            message={message}
+            place={place}
+            first
+            editing={editing === message.id}
+            blocked={session.blocked.has(message.sender)}
+          />
+        </div>
+      ) : (
+        <p class="history-start">The start of this thread is not available.</p>
+      )}
+      <p class="reply-count">
+        <span>{replies > 0 ? counted(replies, "reply", "replies") : "No replies yet"}</span>
+      </p>
+    </>
+  );
+  const isReady = (timeline.loaded || timeline.error) && (thread.data || !session.connected);
+  const onKeyDown = (event: KeyboardEvent) =>
+    event.key === "Escape" && !event.isComposing && navigation.go({ room: room.name });
+
+  return (
+    <section class="thread" aria-label="Thread" onKeyDown={onKeyDown}>
+      <div class="bar">
+        <Link class="icon-button narrow-only" to={{ room: room.name }} aria-label="Back to the conversation">
+          <Icon name="back" />
+        </Link>
+        <div class="two-lines">
+          <h2>Thread</h2>
+          <span>
+            <bdi>{room.title}</bdi>
+          </span>
+        </div>
+        {thread.data && (
+          <button class="button small quiet" onClick={toggle}>
+            <Icon name={following ? "muted" : "bell"} />
+            {following ? "Unfollow" : "Follow"}
+          </button>
+        )}
+        <Link
+          class="icon-button wide-only"
+          to={{ room: room.name }}
+          title="Close the thread"
+          aria-label="Close the thread"
+        >
+          <Icon name="close" />
+        </Link>
+      </div>
+      {isReady ? (
+        <Conversation open={open} room={room} label="Replies" placeholder="Reply…" start={start} />
+      ) : thread.error ? (
+        <Failure error={thread.error} retry={thread.reload} />
+      ) : (
+        <Loading />
+      )}
+    </section>
+  );
+}

@@ -1,0 +1,172 @@
+import { describe, detailsOf } from "@peerlink/ui/errors.ts";
+import { useStore } from "@peerlink/ui/hooks.ts";
+import { Saved } from "@peerlink/ui/saved.ts";
+import { Empty, Failure, Loading } from "@peerlink/ui/states.tsx";
+import { useEffect, useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
+import { type Chat, ChatContext, useChat } from "./context.ts";
+import { NameDialog } from "./dialogs/settings.tsx";
+import { Switcher } from "./dialogs/switcher.tsx";
+import { Notifier } from "./model/notifier.ts";
+import type { Route } from "./model/routes.ts";
+import type { ChatSession } from "./model/session.ts";
+import { Room } from "./room/room.tsx";
+import { OverlayLayer, Overlays } from "./ui/overlays.tsx";
+import { BrowseView } from "./views/browse.tsx";
+import { MentionsView } from "./views/mentions.tsx";
+import { SearchView } from "./views/search.tsx";
+import { Sidebar } from "./views/sidebar.tsx";
+import { ThreadsView } from "./views/threads.tsx";
+
+/** The style sheet has the same width. Below it, one pane fills the screen. */
+const NARROW_PX = 720;
+/** A failover takes less, and needs no banner. */
+const OFFLINE_AFTER_MS = 2_000;
+const VIEW_NAMES = { threads: "Threads", mentions: "Mentions", search: "Search", browse: "Channels" };
+
+/**
+ * The whole chat of a connected user.
+ * `host` must keep its identity, because a new one renders every message again.
+ */
+export function Shell({ session, navigation, host }: Omit<Chat, "overlays">) {
+  const overlays = useMemo(() => new Overlays(), [session]);
+  const chat = useMemo(() => ({ session, navigation, host, overlays }), [session, navigation, host]);
+  useEffect(() => {
+    session.onFailure = overlays.fail;
+    const notifier = new Notifier(session, navigation);
+    const save = () => session.timelines.save();
+    addEventListener("pagehide", save);
+    if (host.account)
+      void session.http.profile().then(
+        ({ display_name }) => display_name || overlays.open(NameDialog, {}),
+        () => {},
+      );
+    return () => {
+      notifier.close();
+      removeEventListener("pagehide", save);
+    };
+  }, [session]);
+  return (
+    <ChatContext.Provider value={chat}>
+      <Layout />
+      <OverlayLayer />
+      <StatusReport />
+    </ChatContext.Provider>
+  );
+}
+
+function Layout() {
+  const { session, navigation, host, overlays } = useChat();
+  const element = useRef<HTMLDivElement>(null);
+  const route = confined(useStore(navigation).route, host.room);
+  const { loaded, error } = useLoaded(session);
+  const lastRoom = useMemo(() => new Saved("localStorage", `${session.storage}last-room`, ""), [session]);
+  const arriving = useRef(Boolean(host.account));
+  const isHome = !route.room && !route.view;
+
+  useLayoutEffect(() => overlays.close(), [navigation.visits]);
+  useLayoutEffect(() => {
+    if (route.room && session.listed(route.room)) lastRoom.value = route.room;
+    if (!loaded) return;
+    // The list alone is of no use on a wide screen, or to someone who arrives without a room.
+    const isNewcomer = arriving.current && session.conversations.items.length === 0;
+    arriving.current = false;
+    if (isHome && (isNewcomer || (element.current?.clientWidth ?? 0) >= NARROW_PX))
+      navigation.go(startRoute(session, lastRoom.value), { replace: true });
+  }, [route.room, isHome, loaded]);
+  useEffect(() => {
+    const scope = (host.ownsPage ? document : element.current) as EventTarget;
+    const onKeyDown = (event: Event) => {
+      const { key, ctrlKey, metaKey } = event as KeyboardEvent;
+      if (host.room || !(ctrlKey || metaKey) || key?.toLowerCase() !== "k") return;
+      event.preventDefault();
+      overlays.open(Switcher, {});
+    };
+    scope.addEventListener("keydown", onKeyDown);
+    return () => scope.removeEventListener("keydown", onKeyDown);
+  }, [host]);
+
+  const waiting = error ? <Failure error={error} retry={() => session.conversations.refresh()} /> : <Loading />;
+  return (
+    <div
+      ref={element}
+      class={`layout${isHome ? " home" : ""}${route.thread ? " has-thread" : ""}${host.room ? " single" : ""}`}
+    >
+      <OfflineBanner />
+      {!host.room && <Sidebar />}
+      <div class="panes" role={host.account ? "main" : undefined}>
+        {loaded ? viewOf(route) : waiting}
+      </div>
+    </div>
+  );
+}
+
+/** Renders again only when the first page has arrived or failed, and not for each new message. */
+function useLoaded({ conversations, threads }: ChatSession) {
+  const [status, setStatus] = useState("");
+  useLayoutEffect(() => {
+    const update = () =>
+      setStatus(
+        !conversations.loaded ? (conversations.error?.code ?? "") : threads.loaded || threads.error ? "loaded" : "",
+      );
+    const undo = [conversations.subscribe(update), threads.subscribe(update)];
+    return () => undo.forEach((unsubscribe) => unsubscribe());
+  }, [conversations]);
+  return { loaded: status === "loaded", error: conversations.error };
+}
+
+/** An element for one room shows only that room, its threads and its search. */
+const confined = (route: Route, room: string | undefined): Route =>
+  !room || route.room === room || route.view === "search" ? route : { room };
+
+function startRoute(session: ChatSession, last: string): Route {
+  const rooms = session.conversations.items;
+  const room =
+    session.listed(last) ??
+    rooms.find(({ name, displayName }) => (displayName ?? name) === "general") ??
+    rooms.find(({ channel }) => channel) ??
+    rooms[0];
+  return room ? { room: room.name } : { view: "browse" };
+}
+
+function viewOf({ room, thread, at, view, query, within }: Route) {
+  if (room) return <Room key={room} name={room} thread={thread} at={at} />;
+  if (view === "search") return <SearchView query={query} within={within} />;
+  if (view) return { threads: <ThreadsView />, mentions: <MentionsView />, browse: <BrowseView /> }[view];
+  return (
+    <section class="page">
+      <Empty icon="chat" title="Choose a conversation" />
+    </section>
+  );
+}
+
+function OfflineBanner() {
+  const { connected, obstacle } = useStore(useChat().session);
+  const [isLong, setLong] = useState(false);
+  useEffect(() => {
+    setLong(false);
+    const timer = connected ? 0 : setTimeout(() => setLong(true), OFFLINE_AFTER_MS);
+    return () => clearTimeout(timer);
+  }, [connected]);
+  const isFull = detailsOf(obstacle).code === "TOO_MANY_SESSIONS";
+  return (
+    <div class="banner" role="status">
+      {!connected && isLong && (
+        <p>
+          <span class="spinner" />
+          {isFull ? describe(obstacle) : "Reconnecting. What you write is sent when the connection is back."}
+        </p>
+      )}
+    </div>
+  );
+}
+
+/** Tells the page what its title should say. */
+function StatusReport() {
+  const { session, navigation, host } = useChat();
+  for (const store of [session.conversations, session.threads, session.people, navigation]) useStore(store);
+  const { room, view } = navigation.route;
+  const place = room && session.listed(room) ? session.titleOf(room) : view ? VIEW_NAMES[view] : "";
+  const { total } = session.counts();
+  useEffect(() => host.onStatus?.(total, place), [total, place]);
+  return null;
+}

@@ -1,0 +1,23 @@
+/** Mutable state that views observe with `useStore`. */
+export class Store {
+  /** Increases with every change. */
+  version = 0;
+  #listeners: Set<() => void> = new Set();
+  #due = false;
+
+  subscribe(listener: () => void) {
+    this.#listeners.add(listener);
+    return () => void this.#listeners.delete(listener);
+  }
+
+  /** Notifies the listeners in a later task, so that a burst of changes causes one render. */
+  changed() {
+    this.version++;
+    if (this.#due) return;
+    this.#due = true;
+    setTimeout(() => {
+      this.#due = false;
+      this.#listeners.forEach((listener) => listener());
+    });
+  }
+}
