@@ -59,7 +59,6 @@
         <exclude>io.projectreactor</exclude>
         <exclude>org.reactivestreams</exclude>
         <exclude>com.networknt</exclude>
-        <exclude>com.fasterxml.jackson.core:jackson-databind</exclude>
         <exclude>com.fasterxml.jackson.core:jackson-annotations</exclude>
         <exclude>tools.jackson.core</exclude>
       </excludes>
@@ -87,11 +86,10 @@
         <include>io.projectreactor</include>
         <include>org.reactivestreams</include>
         <include>com.networknt</include>
-        <include>com.fasterxml.jackson.core:jackson-databind</include>
       </includes>
     </dependencySet>
-    <!-- RocksDB copies its library from the jar to the temporary directory, 17 MB at each start, and who is killed leaves it there.
-         Elsewhere than on these platforms it still does. -->
+    <!-- Without these files, RocksDB would copy its library from the jar to the temporary directory at each start. A killed process would
+         leave that copy behind. -->
     <dependencySet>
       <outputDirectory>lib/native</outputDirectory>
       <includes><include>org.rocksdb:rocksdbjni</include></includes>

@@ -26,13 +26,13 @@
     <!-- Plants bugs into routers and clients, so that the torture harness is tested too. -->
     <dependency><groupId>org.jboss.byteman</groupId><artifactId>byteman</artifactId><version>4.0.27</version><scope>test</scope></dependency>
     <!-- Checks HTTP responses against the OpenAPI description. -->
-    <dependency><groupId>com.networknt</groupId><artifactId>json-schema-validator</artifactId><version>2.0.8</version><scope>test</scope></dependency>
+    <dependency><groupId>com.networknt</groupId><artifactId>json-schema-validator</artifactId><scope>test</scope></dependency>
     <!-- Verifies the signatures of webhook posts independently. -->
     <dependency><groupId>com.standardwebhooks</groupId><artifactId>standardwebhooks</artifactId><version>1.3.0</version><scope>test</scope></dependency>
     <!-- For benchmarks/micro. -->
     <dependency><groupId>org.openjdk.jmh</groupId><artifactId>jmh-core</artifactId><version>${jmh.version}</version><scope>test</scope></dependency>
     <!-- For benchmarks/beside-nats, which uses no NATS keys and so needs no Bouncy Castle. -->
-    <dependency><groupId>io.nats</groupId><artifactId>jnats</artifactId><version>2.26.4</version><scope>test</scope>
+    <dependency><groupId>io.nats</groupId><artifactId>jnats</artifactId><version>2.27.0</version><scope>test</scope>
       <exclusions><exclusion><groupId>org.bouncycastle</groupId><artifactId>*</artifactId></exclusion></exclusions>
     </dependency>
   </dependencies>
