@@ -20,6 +20,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The chat app in Chromium. The tests are in {@code tests-integration/js/app}. */
 @Tag("extended")
@@ -45,12 +47,18 @@ final class ChatAppIT {
         Tools.require("chromium");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"signing-in.js", "writing.js", "reading.js", "rooms.js"})
+    void membersUseEveryPart(String file) throws Exception {
+        run(file, Map.of());
+    }
+
     @Test
     @RouterProcesses(1)
-    void twoMembersUseEveryPartAndTheLeaderIsKilled() throws Exception {
+    void aConversationSurvivesALeaderKill() throws Exception {
         LocalRouter leader = CLUSTER.leader();
 
-        run("community.js", Map.of("LEADER_PID", String.valueOf(leader.pid())));
+        run("failover.js", Map.of("LEADER_PID", String.valueOf(leader.pid())));
 
         assertThat(leader.isRunning()).isFalse();
     }
