@@ -135,6 +135,7 @@ jvm_size_mib() {
 find_runtime_options() {
   # RocksDB, Netty and JLine load native libraries, and Netty and protobuf use sun.misc.Unsafe. The JVM warns about both.
   RUNTIME_OPTIONS=(--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow)
+  RUNTIME_OPTIONS+=("-Djava.library.path=$PEERLINK_HOME/lib/native")
   # Before 25.0.5, the JVM runs the call adapters of an AOT cache without checking that this processor can (JDK-8388703).
   if [ "$major" -eq 25 ]; then
     RUNTIME_OPTIONS+=(-XX:+UnlockDiagnosticVMOptions -XX:-AOTAdapterCaching)

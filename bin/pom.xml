@@ -47,10 +47,11 @@
               <finalName>dist</finalName>
             </configuration>
           </execution>
-          <execution><id>release</id><phase>package</phase><goals><goal>single</goal></goals>
+          <execution><id>maven</id><phase>package</phase><goals><goal>single</goal></goals>
             <configuration>
-              <descriptors><descriptor>release.xml</descriptor></descriptors>
+              <descriptors><descriptor>maven.xml</descriptor></descriptors>
               <finalName>peerlink-${project.version}</finalName>
+              <appendAssemblyId>true</appendAssemblyId>
               <tarLongFileMode>posix</tarLongFileMode>
               <skipAssembly>${release.skip}</skipAssembly>
             </configuration>
@@ -82,6 +83,9 @@
                 <arg file="${project.basedir}/../server/scripts/sbom.ts"/><arg file="${project.build.directory}/sbom/SBOM.cdx.json"/>
               </exec>
             </target></configuration>
+          </execution>
+          <execution><id>strip-jars</id><phase>prepare-package</phase><goals><goal>run</goal></goals>
+            <configuration><skip>${release.skip}</skip><target><ant antfile="${project.basedir}/strip-jars.xml"/></target></configuration>
           </execution>
           <!-- Says when the build began, to the millisecond, as it may follow a clone at once: what is edited meanwhile is newer. The files carry the reproducible build's fixed time. -->
           <execution><id>stamp</id><phase>package</phase><goals><goal>run</goal></goals>
@@ -131,7 +135,7 @@
   </build>
   <profiles>
     <profile>
-      <!-- The Maven repository in the release archive. The first-use build omits it and its two extra modules. -->
+      <!-- The archive with the Maven repository. The first-use build omits it and its two extra modules. -->
       <id>repository</id>
       <activation>
         <property>

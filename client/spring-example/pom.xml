@@ -14,7 +14,7 @@
   </properties>
   <repositories>
     <repository>
-      <!-- The folder in the release archive. -->
+      <!-- The folder from the Maven archive. -->
       <id>peerlink</id>
       <url>${project.baseUri}../../repository</url>
     </repository>

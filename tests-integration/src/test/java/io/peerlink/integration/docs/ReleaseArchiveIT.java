@@ -19,18 +19,17 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The release archives are complete. {@code tests-integration/acceptance/run} runs the programs and clients in them. */
+/** The release archive is complete. {@code tests-integration/acceptance/run} runs the programs and clients in it. */
 @Tag("parallel")
 @Tag("extended")
 @RouterProcesses(3)
 final class ReleaseArchiveIT {
 
     private static final String NAME = "peerlink-" + System.getProperty("peerlink.version");
-    private static final Path FULL = Distribution.checkout().resolve("bin/target/" + NAME + ".tar.gz");
-    private static final Path SLIM = FULL.resolveSibling(NAME + "-slim.tar.gz");
-    private static final long SLIM_BYTES_MAX = 200_000_000;
+    private static final Path SLIM = Distribution.checkout().resolve("bin/target/" + NAME + "-slim.tar.gz");
+    private static final long SLIM_BYTES_MAX = 95_000_000;
 
-    /** The checkout's directories that the archives hold, except for the clients' own tests. */
+    /** The checkout's directories that the archive holds, except for the clients' own tests. */
     private static final List<String> SHIPPED = List.of(
             "client/js",
             "client/python",
@@ -74,18 +73,14 @@ final class ReleaseArchiveIT {
         git.addAll(SHIPPED);
         List<String> sources = run(git.toArray(String[]::new)).lines().toList();
 
-        assertThat(files(FULL))
+        assertThat(files(SLIM))
                 .filteredOn(file -> file.matches("(client|conf|docs|ops)/.*"))
                 .containsExactlyInAnyOrderElementsOf(sources);
     }
 
     @Test
-    void theSlimArchiveLacksOnlyTheMavenRepository() throws Exception {
+    void itStaysWithinItsSize() throws IOException {
         assertThat(Files.size(SLIM)).isLessThanOrEqualTo(SLIM_BYTES_MAX);
-        assertThat(files(FULL))
-                .anyMatch(file -> file.startsWith("repository/"))
-                .filteredOn(file -> !file.startsWith("repository/"))
-                .containsExactlyInAnyOrderElementsOf(files(SLIM));
     }
 
     @Test
