@@ -65,6 +65,7 @@
     <!-- Version 3.3.1 stores the first list of routers, and refuses a corrected list if the cluster has never had a leader. -->
     <ratis.version>3.3.0</ratis.version>
     <rocksdb.version>11.14.0</rocksdb.version>
+    <!-- The newest version whose BOM and modules all resolve. -->
     <grpc.version>1.86.0</grpc.version>
     <!-- Compiled against 4.37, the generated builders call a method that the runtimes of Spring Boot's BOMs lack. -->
     <protobuf.version>4.36.2</protobuf.version>
