@@ -91,7 +91,7 @@ export class PeerLinkClient {
     const token = await credentials.get().catch(() => undefined);
     const needsName = !token || (await client.#attach(deadline));
     if (needsName) {
-      // Older routers report the name only over HTTP. That request also renews a token, and explains a refusal or a proxy's response.
+      // This request reports the name, renews a token, and explains a refusal or a proxy's response.
       client.#adopt(await identify(client.http, limits, deadline));
       await client.#attach(deadline, client.name);
     }
@@ -130,7 +130,7 @@ export class PeerLinkClient {
     this.#outbox = new Outbox(this.#connection, limits);
     this.#tracker = new Tracker(http, () => this.#subscription?.stopped === false);
     this.#requests = new Requests({ http, send: this.#sendToRecipients.bind(this), report: this.#report.bind(this) });
-    this.#signals = new Signals(this.#connection, this.#notify.bind(this), this.#report.bind(this));
+    this.#signals = new Signals(this.#connection, this.#notify.bind(this));
     this.#readMarks = new ReadMarks({
       submit: (request) => this.#submit({ request }),
       subscription: () => this.#subscription,

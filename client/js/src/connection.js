@@ -44,8 +44,6 @@ export class Connection {
   lastError;
   /** The refusals since the last attach. */
   refusals = new LimitRefusals();
-  /** Whether the router at the other end of the stream, which may relay to a newer leader, is of release 0.3.0 or later. */
-  splitsFrames = false;
 
   #setup;
   #listener;
@@ -76,8 +74,6 @@ export class Connection {
   #incarnation = "0";
   #epoch = 0;
   #term = 0;
-  /** Whether the router at the other end is known to be older than release 0.4.0, although its leader is not. */
-  #olderRelay = false;
 
   /**
    * @param {{urls: string[], credentials: import("./credentials.js").Credentials, WebSocket: typeof WebSocket,
@@ -88,24 +84,6 @@ export class Connection {
     this.#setup = setup;
     this.#listener = listener;
     this.#liveness = new Liveness(setup.limits);
-  }
-
-  /** Whether both that router and the leader know the fields of release 0.3.0. An older router would drop them or end the session. */
-  get supportsFormat14() {
-    return this.splitsFrames && number(this.attached?.supported_format) >= 14;
-  }
-
-  get supportsFormat15() {
-    return this.splitsFrames && !this.#olderRelay && number(this.attached?.supported_format) >= 15;
-  }
-
-  /** A relay that is older than its leader passes on the leader's supported format, but drops the name from Attached. */
-  get supportsFormat18() {
-    return this.attached?.name !== undefined && number(this.attached.supported_format) >= 18;
-  }
-
-  get supportsFormat19() {
-    return this.supportsFormat18 && number(this.attached?.supported_format) >= 19;
   }
 
   /** @param {string} [name] the peer; without it, the first Attached frame supplies the name */
@@ -189,7 +167,6 @@ export class Connection {
     clearTimeout(this.#timer);
     this.#socket = this.attached = undefined;
     this.#pieces = "";
-    this.splitsFrames = this.#olderRelay = false;
     socket?.close();
   }
 
@@ -249,7 +226,6 @@ export class Connection {
     if (data[0] !== MORE) {
       const whole = data[0] === LAST ? this.#pieces + data.slice(1) : data;
       this.#pieces = "";
-      this.splitsFrames ||= data[0] === LAST;
       this.#receive(whole);
     } else if (this.#pieces.length > FRAME_CHARACTERS_MAX) {
       this.reconnect(unavailable("the router sent a frame that is too large"));
@@ -287,11 +263,7 @@ export class Connection {
   #onAttached(attached) {
     const epoch = number(attached.epoch);
     this.#name ??= attached.name;
-    if (this.#name === undefined) {
-      // A relay older than its leader drops the fields that it does not know.
-      this.#socket?.send(JSON.stringify(DETACH));
-      this.#askForName();
-    } else if (epoch && this.#epoch && epoch !== this.#epoch) {
+    if (epoch && this.#epoch && epoch !== this.#epoch) {
       this.#listener.failed(clusterChanged("the cluster was restored from a backup or recreated"));
     } else if (number(attached.term) < this.#term) {
       this.reconnect(unavailable("the router is a former leader"));
@@ -311,7 +283,7 @@ export class Connection {
   /** @param {PeerLinkError} error */
   #onError(error) {
     if (this.#name === undefined && !this.#isTemporary(error)) {
-      // A router before release 0.7.0 refuses a Hello without a name.
+      // The HTTP request that follows renews the token, or explains the refusal.
       this.#askForName();
     } else if (error.code === "NOT_SUBSCRIBED" || error.code === "CURSOR_BEYOND_HEAD") {
       this.#listener.warning(error);
@@ -326,10 +298,6 @@ export class Connection {
       error.retryable = true;
       this.reconnect(error);
       if (!routine) this.#listener.warning(error);
-    } else if (this.supportsFormat15 && /Cannot find field: (changes|order_key)/.test(error.message)) {
-      // A relay of release 0.3.0 passes on the leader's supported format, and reveals itself only by this refusal.
-      this.reconnect();
-      this.#olderRelay = true;
     } else if (this.#isTemporary(error)) {
       this.reconnect(error);
       if (this.refusals.record(error)) this.#listener.warning(error);
@@ -368,8 +336,7 @@ export class Connection {
     const throttled = isHidden();
     const action = liveness.tick(this.#socket?.bufferedAmount ?? 0, this.#currentIdlePingMs, { lateMs, throttled });
     if (action === "dead") {
-      // A router of release 0.2.0 shows no sign of life during a transfer.
-      liveness.fellSilent(!this.splitsFrames || this.#pieces !== "" || this.#uploading);
+      liveness.fellSilent(this.#pieces !== "" || this.#uploading);
       this.reconnect(unavailable("the router stopped responding"));
     } else if (!throttled && lateMs >= this.#setup.limits.silenceTimeoutMs) {
       this.#check();

@@ -689,9 +689,8 @@ function reactionPath(id, key) {
 }
 
 /** @param {NewGroupSettings} settings */
-function groupJson({ retentionMs, channel, ...others }) {
-  // An older router refuses the field even if it is false.
-  return { retention: retentionOf(retentionMs), channel: channel || undefined, ...others };
+function groupJson({ retentionMs, ...others }) {
+  return { retention: retentionOf(retentionMs), ...others };
 }
 
 /** @param {ScheduleKey} key */

@@ -121,7 +121,7 @@ export function sendRequest(to, content, { contentType, headers = {}, inReplyTo,
 }
 
 /**
- * Returns a copy, or undefined for an empty list, which older routers would refuse.
+ * Returns a copy, or undefined for an empty list.
  * @param {readonly string[]} [mentions]
  * @returns {string[] | undefined}
  */
@@ -211,14 +211,6 @@ export function toJson(run, index) {
   const times = { sent_at: sentAt.toJSON(), expires_at: expiresAt.toJSON(), edited_at: editedAt?.toJSON() };
   const content = { content_type: contentType, headers, in_reply_to: inReplyTo, body_base64: run.bodies[index], retracted: run.retracted };
   return { id, sender, group, ...times, ...content, thread, mentions, ...(omittedBytes && { omitted_bytes: omittedBytes }) };
-}
-
-/**
- * Whether the leader knows the frames of cluster format 13: failures and signals. An older router would end the session.
- * @param {Attached | undefined} attached
- */
-export function supportsQueues(attached) {
-  return number(attached?.supported_format) >= 13;
 }
 
 /**

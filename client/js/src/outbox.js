@@ -176,31 +176,13 @@ export class Outbox {
   #writeFrame(end) {
     const first = this.#nextToWrite;
     const requests = [];
-    const { supportsFormat14, supportsFormat15, supportsFormat18 } = this.#connection;
     for (let bytes = 0; this.#nextToWrite < end && requests.length < FRAME_REQUESTS_MAX; this.#nextToWrite++) {
       const entry = /** @type {Entry} */ (this.#unsettled.get(this.#nextToWrite));
       bytes += entry.bytes;
       if (requests.length > 0 && (entry.startsFrame || bytes > FRAME_BYTES_MAX)) break;
-      if (entry.request.send?.schedule && !supportsFormat14) this.#withhold(entry, "schedules");
-      if (entry.request.send?.idempotency_key && !supportsFormat14) this.#withhold(entry, "idempotencyKey");
-      if (entry.request.send?.order_key && !supportsFormat15) this.#withhold(entry, "orderKey");
-      if ((entry.request.send?.thread || entry.request.send?.mentions) && !supportsFormat18) this.#withhold(entry, "threads and mentions");
-      // A cluster with an older router has no channels, so the send means the same without the field.
-      const { needs_recipients: needsRecipients, ...send } = entry.request.send ?? {};
-      requests.push(needsRecipients && !supportsFormat18 ? { send } : entry.request);
+      requests.push(entry.request);
     }
     this.#connection.send({ requests: { first_sequence: String(first), lowest_unsettled: String(this.settled + 1), requests } });
-  }
-
-  /**
-   * An older router would drop the feature's field or end the session. No cluster with such a router has accepted the send, so a send
-   * that every router refuses can take its sequence.
-   * @param {Entry} entry
-   * @param {string} feature
-   */
-  #withhold(entry, feature) {
-    entry.request = { send: { to: "" } };
-    entry.reject(new PeerLinkError("UPGRADE_PENDING", `the router does not support ${feature}`, { hint: "upgrade all routers", retryable: true }));
   }
 
   /** @param {Entry} entry */

@@ -1,5 +1,4 @@
-import { PeerLinkError } from "./errors.js";
-import { number, supportsQueues, toContent } from "./messages.js";
+import { number, toContent } from "./messages.js";
 import { isName } from "./options.js";
 import { reportUnknown } from "./unknown-options.js";
 
@@ -29,7 +28,6 @@ export const CHANNELS_MAX = 100;
 export class Signals {
   #connection;
   #notify;
-  #report;
   /** @type {Watch | undefined} */
   #watch;
   /** @type {((id: string) => void) | undefined} */
@@ -50,12 +48,10 @@ export class Signals {
   /**
    * @param {import("./connection.js").Connection} connection
    * @param {<T>(listener: (value: T) => unknown, value: T) => unknown} notify
-   * @param {(error: PeerLinkError) => void} report
    */
-  constructor(connection, notify, report) {
+  constructor(connection, notify) {
     this.#connection = connection;
     this.#notify = notify;
-    this.#report = report;
   }
 
   /** @param {Watch} watch */
@@ -71,13 +67,13 @@ export class Signals {
   }
 
   /**
-   * Adds the cancellations of this peer's leased jobs to every selection, if the routers support them.
+   * Adds the cancellations of this peer's leased jobs to every selection.
    * @param {(id: string) => void} listener
    */
   watchCancelledJobs(listener) {
     const isNew = !this.#onCancelledJob;
     this.#onCancelledJob = listener;
-    if (isNew && this.#connection.supportsFormat14) this.resend();
+    if (isNew) this.resend();
   }
 
   /**
@@ -94,7 +90,7 @@ export class Signals {
     return this.#unacknowledged;
   }
 
-  /** Adds the changes of followed threads to every selection. Call it only once the cluster has listed threads: an older relay refuses the field. */
+  /** Adds the changes of followed threads to every selection. */
   watchThreads() {
     if (this.#forThreads || !this.#forLists) return;
     this.#forThreads = true;
@@ -140,23 +136,19 @@ export class Signals {
   }
 
   resend() {
-    const { attached, supportsFormat14, supportsFormat15, supportsFormat18, supportsFormat19 } = this.#connection;
-    const jobs = this.#onCancelledJob && supportsFormat14 ? { cancelled_jobs: true } : undefined;
+    const { attached } = this.#connection;
+    const jobs = this.#onCancelledJob ? { cancelled_jobs: true } : undefined;
     if (!(this.#watch || jobs || this.#forLists || this.#hasWatchedChannels) || !attached) return;
     const { onSent, onRead, onTyping, onChanged, onGroupChanged, onMuteChanged, presenceOf } = this.#watch ?? {};
-    const changes = supportsFormat15 && (onChanged ?? onGroupChanged ?? onMuteChanged ?? this.#forLists) ? { changes: true } : undefined;
+    const changes = (onChanged ?? onGroupChanged ?? onMuteChanged ?? this.#forLists) ? { changes: true } : undefined;
     const own = Boolean(onSent ?? onRead ?? this.#forLists);
-    if (supportsQueues(attached)) {
-      const typing = Boolean(onTyping ?? this.#forTypists);
-      const channels = supportsFormat18 && this.#channels.size > 0 ? { channels: [...this.#channels.keys()] } : undefined;
-      const threads = this.#forThreads ? { threads: true } : undefined;
-      // A session has one limit, and `onSent` gets whole bodies.
-      const limit = supportsFormat19 && !onSent && this.#maxBody < Infinity ? { max_body: this.#maxBody } : undefined;
-      this.#sent = { stream: attached, count: this.#sent.stream === attached ? this.#sent.count + 1 : 1 };
-      this.#connection.send({ watch: { own_activity: own, typing, presence_of: presenceOf, ...jobs, ...changes, ...threads, ...channels, ...limit } });
-    } else {
-      this.#report(new PeerLinkError("UPGRADE_PENDING", "the leader does not support signals", { hint: "upgrade all routers", retryable: true }));
-    }
+    const typing = Boolean(onTyping ?? this.#forTypists);
+    const channels = this.#channels.size > 0 ? { channels: [...this.#channels.keys()] } : undefined;
+    const threads = this.#forThreads ? { threads: true } : undefined;
+    // A session has one limit, and `onSent` gets whole bodies.
+    const limit = !onSent && this.#maxBody < Infinity ? { max_body: this.#maxBody } : undefined;
+    this.#sent = { stream: attached, count: this.#sent.stream === attached ? this.#sent.count + 1 : 1 };
+    this.#connection.send({ watch: { own_activity: own, typing, presence_of: presenceOf, ...jobs, ...changes, ...threads, ...channels, ...limit } });
   }
 
   /** @param {Signal} signal */

@@ -41,25 +41,6 @@ export function streamState(contentType) {
   return state === "open" || state === "done" || state === "aborted" ? state : undefined;
 }
 
-/**
- * Edits a message with a version, or without one if the routers are too old for versions.
- * @param {import("./http.js").HttpApi} http
- * @param {string} id
- * @param {string | Uint8Array} content
- * @param {{contentType?: string, version?: number}} options
- */
-export function editWithVersion(http, id, content, { contentType, version }) {
-  return http.edit(id, content, { contentType, version }).catch((error) => {
-    if (version === undefined || !isFromOlderRouter(error)) throw error;
-    return http.edit(id, content, { contentType });
-  });
-}
-
-/** @param {unknown} error */
-function isFromOlderRouter(error) {
-  return error instanceof PeerLinkError && ["BAD_REQUEST", "UPGRADE_PENDING"].includes(error.code);
-}
-
 /** Writes a message whose text grows: a send with the first chunk, and then paced edits. A slow router never delays the producer. */
 export class Stream {
   #host;
@@ -176,7 +157,7 @@ export class Stream {
         written = await this.#retry(() => this.#edit(sent.id));
       } catch (error) {
         this.#abort(error);
-        if (!(error instanceof PeerLinkError && error.code === "STREAM_SUPERSEDED")) await this.#retry(() => this.#abortStored(sent.id, written.text));
+        if (!(error instanceof PeerLinkError && error.code === "STREAM_SUPERSEDED")) await this.#retry(() => this.#abortStored(sent.id));
         throw error;
       }
     }
@@ -206,23 +187,18 @@ export class Stream {
       const written = { text: this.#text, state: this.#state };
       this.#pace(written.text);
       const options = { contentType: `${this.#type}; stream=${written.state}`, version: ++this.#version };
-      if (this.#isApplied(await editWithVersion(this.#host.http, id, written.text, options))) return written;
+      if (this.#isApplied(await this.#host.http.edit(id, written.text, options))) return written;
     }
   }
 
   /**
    * Ends the stream with the text that the routers have.
    * @param {string} id
-   * @param {string} text the last text that they accepted, for routers that need it
    */
-  async #abortStored(id, text) {
-    const { http } = this.#host;
+  async #abortStored(id) {
     for (;;) {
-      const options = { contentType: `${this.#type}; stream=aborted`, version: ++this.#version };
-      const result = await http
-        .edit(id, text, { ...options, abortStream: true })
-        .catch((error) => (isFromOlderRouter(error) ? editWithVersion(http, id, text, options) : Promise.reject(error)));
-      if (this.#isApplied(result)) return;
+      const options = { contentType: `${this.#type}; stream=aborted`, version: ++this.#version, abortStream: true };
+      if (this.#isApplied(await this.#host.http.edit(id, "", options))) return;
     }
   }
 

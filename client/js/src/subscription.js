@@ -1,6 +1,6 @@
 import { PeerLinkError, reasonOf } from "./errors.js";
 import { refusalOf } from "./handlers.js";
-import { number, supportsQueues, toContent, toReceipt } from "./messages.js";
+import { number, toContent, toReceipt } from "./messages.js";
 import { retracts, toNotice } from "./notices.js";
 import { positive } from "./options.js";
 import { backoff } from "./time.js";
@@ -127,8 +127,8 @@ export class Subscription {
         last_received: this.#lastReceived,
         report_gaps: true,
         report_ended_after: after,
-        report_failures: supportsQueues(attached) || undefined,
-        report_notices: this.#host.connection.supportsFormat14 || undefined,
+        report_failures: true,
+        report_notices: true,
       },
     });
     this.#started = true;
@@ -296,10 +296,6 @@ export class Subscription {
   // The router must record the rejection before the confirmation, or the sender would see DELIVERED.
   async #reject() {
     const { sequence, reason, attempts } = this.#current;
-    const { attached } = this.#host.connection;
-    if (attached && !supportsQueues(attached)) {
-      throw new PeerLinkError("UPGRADE_PENDING", "the leader does not support rejections", { hint: "upgrade all routers", retryable: true });
-    }
     try {
       await this.#host.submit({ reject_delivery: { inbox_sequence: String(sequence), failure: { reason, attempts } } });
     } catch (error) {

@@ -4,9 +4,8 @@
  * Returns the sequence of the first unread message, or undefined if there is none.
  * @param {import("./results.js").Conversation} conversation
  */
-export function firstUnreadOf({ unread, first_unread: first, read_up_to: readUpTo }) {
-  // A router before release 0.8.0 reports only the read mark, which does not cover the messages from before a join.
-  return unread > 0 ? first || readUpTo + 1 : undefined;
+export function firstUnreadOf({ unread, first_unread: first }) {
+  return unread > 0 ? (first ?? undefined) : undefined;
 }
 
 /**

@@ -34,14 +34,11 @@ test("a timeline, a list and a watch pass maxBody to every read, and report the 
   assert.throws(() => room.client.timeline("lobby", { maxBody: -1 }), RangeError);
 });
 
-test("the session asks for the largest body that a reader needs, if the router knows the field", async (t) => {
+test("the session asks for the largest body that a reader needs", async (t) => {
   const room = await FakeRoom.open(t);
   const limit = () => room.cluster.socket.sent("watch").at(-1).max_body;
   room.client.timeline("lobby", { maxBody: 10 });
-  assert.equal(limit(), undefined);
-  room.cluster.attached.supported_format = 19;
-  await room.cluster.breakStream();
-  await eventually(() => limit() === 10);
+  assert.equal(limit(), 10);
 
   room.client.conversationList({ maxBody: 20 });
   assert.equal(limit(), 20);

@@ -91,26 +91,20 @@ test("a watch and a timeline read their channel again after dropped signals, but
   assert.equal(await readsAfter(() => room.signal({ watching: {} })), 2);
 });
 
-for (const [router, format, oldPorts] of [["a current router", 18, []], ["an older leader", 17, []], ["an older relay", 18, [1, 2]]]) {
-  test(`${router} gets only the fields that it knows`, async (t) => {
-    const { cluster, client } = await connected(t, { format });
-    cluster.oldPorts = oldPorts;
-    await cluster.breakStream();
-    const isCurrent = router === "a current router";
-    const results = [client.request("bob", "a"), client.send("bob", "b", { mentions: [] }), client.send("bob", "c", { thread: 7, mentions: ["bob"] })];
-    const settled = Promise.allSettled(results);
-    await eventually(() => cluster.socket.sent("requests").length > 0);
+test("a request asks for its recipients, and a send has only the labels that it was given", async (t) => {
+  const { cluster, client } = await connected(t);
+  const results = [client.request("bob", "a"), client.send("bob", "b", { mentions: [] }), client.send("bob", "c", { thread: 7, mentions: ["bob"] })];
+  const settled = Promise.allSettled(results);
+  await eventually(() => cluster.socket.sent("requests").length > 0);
 
-    const sends = cluster.socket.sent("requests").flatMap(({ requests }) => requests.map(({ send }) => [send.needs_recipients, send.thread, send.mentions]));
-    const plain = [undefined, undefined, undefined];
-    assert.deepEqual(sends, isCurrent ? [[true, undefined, undefined], plain, [undefined, "7", ["bob"]]] : [plain, plain, plain]);
-    await client.close({ timeoutMs: 0 });
-    assert.equal((await settled)[2].reason.code, isCurrent ? "OUTCOME_UNKNOWN" : "UPGRADE_PENDING");
-  });
-}
+  const sends = cluster.socket.sent("requests").flatMap(({ requests }) => requests.map(({ send }) => [send.needs_recipients, send.thread, send.mentions]));
+  assert.deepEqual(sends, [[true, undefined, undefined], [undefined, undefined, undefined], [undefined, "7", ["bob"]]]);
+  await client.close({ timeoutMs: 0 });
+  await settled;
+});
 
 test("bad threads and mentions are refused before they reach a router", async (t) => {
-  const { client } = await connected(t, { format: 18 });
+  const { client } = await connected(t);
   for (const sender of [client, client.http]) {
     await assert.rejects(sender.send("bob", "", { thread: "lobby/1" }), RangeError);
     await assert.rejects(sender.send("bob", "", { mentions: "bob" }), TypeError);

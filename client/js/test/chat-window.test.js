@@ -129,8 +129,7 @@ test("the first unread message comes from the router, and follows messages and r
   const { cluster, client, refresh } = await connected(t);
   const list = client.conversationList();
   const firsts = () => Object.fromEntries(list.items.map(({ name, firstUnread }) => [name, firstUnread]));
-  const fromOlderRouter = listed("carol", 9, 2);
-  await refresh(list, [listing([fromOlderRouter, { ...listed("bob", 5, 1), read_up_to: 0, first_unread: 5 }])]);
+  await refresh(list, [listing([{ ...listed("carol", 9, 2), first_unread: 8 }, { ...listed("bob", 5, 1), read_up_to: 0, first_unread: 5 }])]);
   cluster.socket.deliver(6, ["new"]);
   assert.deepEqual(firsts(), { carol: 8, bob: 5 });
 

@@ -31,38 +31,13 @@ test("a redirect or an unreachable router causes no HTTP request", async (t) => 
   assert.deepEqual([streams(cluster), fetch.mock.callCount()], [["1:", "2:", "1:"], 0]);
 });
 
-test("later streams name the peer, so that an older router accepts them and none accepts another user's token", async (t) => {
+test("later streams name the peer, so that no router accepts another user's token", async (t) => {
   const cluster = new FakeCluster();
-  cluster.oldPorts = [2];
   const client = await cluster.connect(t);
 
   await cluster.breakStream();
 
   assert.deepEqual([client.state, streams(cluster)], ["connected", ["1:", "2:alice"]]);
-});
-
-test("an older router makes the client ask for its name and scopes over HTTP", async (t) => {
-  const [cluster, fetch, states] = [new FakeCluster(), identifying(t), []];
-  cluster.oldPorts = [1];
-  cluster.attached.supported_format = 17;
-
-  const client = await cluster.connect(t, { fetch, onState: (state) => states.push(state) });
-
-  assert.deepEqual([client.name, streams(cluster), fetch.mock.callCount()], ["alice", ["1:", "1:alice"], 1]);
-  assert.deepEqual([states, cluster.errors], [["connected"], []]);
-  client.conversationList();
-  assert.equal(cluster.socket.sent("watch").length, 1);
-});
-
-test("a session whose name an older relay dropped is given up", async (t) => {
-  const cluster = new FakeCluster();
-  delete cluster.attached.name;
-
-  const client = await cluster.connect(t);
-
-  assert.deepEqual([client.name, streams(cluster)], ["alice", ["1:", "1:alice"]]);
-  assert.deepEqual(cluster.sockets[0].sent("detach"), [{ forget_incarnation: true }]);
-  assert.equal(cluster.socket.sent("attach")[0].resume_incarnation, "0");
 });
 
 test("a refused token fails connect without calling a listener", async (t) => {

@@ -35,7 +35,7 @@ test("other dots and reads are sent", async () => {
   assert.deepEqual(sent, ["PUT /v1/blocked/a..b", "PUT /v1/conversations/team/messages/1/reactions/...", "GET /v1/me"]);
 });
 
-test("a queue needs a name, because an older router would delete the queue jobs instead of its jobs", () => {
+test("a queue needs a name", () => {
   const { http } = recordingApi();
 
   for (const name of ["", ".", "..", undefined]) assert.throws(() => new Queue({ http }, name), TypeError);

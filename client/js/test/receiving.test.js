@@ -118,7 +118,6 @@ test("tracks by polling without a subscription", async (t) => {
 
 test("confirms a rejected message only after the outcome, and counts attempts across a reconnect", async (t) => {
   const cluster = new FakeCluster();
-  cluster.attached.supported_format = 13;
   const attempts = [];
   const handler = ({ attempt }) => {
     attempts.push(attempt);
@@ -155,12 +154,8 @@ test("hides a reply that arrives before the outcome of its request", async (t) =
   assert.deepEqual(seen, []);
 });
 
-test("sends an older router neither Watch nor report_failures", async (t) => {
-  const { cluster, client } = await subscribed(t);
+test("refuses to watch the presence of an invalid name", async (t) => {
+  const { client } = await subscribed(t);
 
   assert.throws(() => client.watch({ presenceOf: ["a b"] }), RangeError);
-  client.watch({ presenceOf: ["bob"] });
-
-  assert.deepEqual([cluster.socket.sent("watch"), cluster.socket.sent("subscribe")[0].report_failures], [[], undefined]);
-  assert.equal(cluster.errors[0].code, "UPGRADE_PENDING");
 });

@@ -110,7 +110,6 @@ test("a send outlasts its timeout while its upload moves, but not once it has st
 
 test("passes an idempotency key to the router", async (t) => {
   const cluster = new FakeCluster();
-  cluster.attached.supported_format = 14;
   const client = await cluster.connect(t);
 
   const calls = Promise.allSettled([client.send("bob", "a", { idempotencyKey: "k1" }), client.request("bob", "b", { idempotencyKey: "k2" })]);
@@ -120,40 +119,6 @@ test("passes an idempotency key to the router", async (t) => {
   await calls;
 
   assert.deepEqual(keys, ["k1", "k2"]);
-});
-
-for (const [older, format, splitsFrames] of [["leader", 13, true], ["relay", 14, false]]) {
-  test(`refuses a send with an idempotency key at an older ${older}, and leaves no hole in the sequences`, async (t) => {
-    const cluster = new FakeCluster();
-    Object.assign(cluster, { splitsFrames }).attached.supported_format = format;
-    const client = await cluster.connect(t, { requestTimeoutMs: 1_000 });
-
-    await assert.rejects(client.send("bob", "a", { idempotencyKey: "k" }), { code: "UPGRADE_PENDING" });
-
-    assert.deepEqual(cluster.socket.sent("requests")[0].requests, [{ send: { to: "" } }]);
-  });
-}
-
-test("withholds an order key from an older leader", async (t) => {
-  const cluster = new FakeCluster();
-  cluster.attached.supported_format = 14;
-  const client = await cluster.connect(t, { requestTimeoutMs: 1_000 });
-
-  await assert.rejects(client.send("jobs", "a", { orderKey: "k" }), { code: "UPGRADE_PENDING" });
-
-  assert.deepEqual(cluster.socket.sent("requests")[0].requests, [{ send: { to: "" } }]);
-});
-
-test("stays connected when an older relay refuses an order key", async (t) => {
-  const cluster = new FakeCluster();
-  cluster.attached.supported_format = 15;
-  const client = await cluster.connect(t);
-  const sending = client.send("jobs", "a", { orderKey: "k" }).catch((error) => error.code);
-  await eventually(() => cluster.socket.sent("requests").length > 0);
-
-  await cluster.breakStream({ error: { code: "PROTOCOL_VIOLATION", message: "Cannot find field: order_key in message peerlink.v1.Send" } });
-
-  assert.deepEqual([await sending, client.state], ["UPGRADE_PENDING", "connected"]);
 });
 
 test("refuses an invalid order key or instance label", async (t) => {

@@ -3,7 +3,6 @@ import { test } from "node:test";
 import { PeerLinkError } from "../src/errors.js";
 import { Stream, streamState } from "../src/stream.js";
 import { sleep } from "../src/time.js";
-import { SilentStreams } from "../src/timeline/silent-streams.js";
 import { eventually, FakeCluster } from "./support/fake.js";
 
 const refusal = (code, rest) => Response.json({ code, ...rest }, { status: 400, headers: { "Content-Type": "application/problem+json" } });
@@ -11,7 +10,6 @@ const refusal = (code, rest) => Response.json({ code, ...rest }, { status: 400, 
 /** Starts a stream whose first chunk is accepted. Its edits get the responses in turn, and then succeed. */
 async function start(t, chunks, { responses = [], ...options } = {}) {
   const cluster = new FakeCluster();
-  cluster.attached.supported_format = 17;
   const edits = [];
   const fetch = async (url, { method, body, headers }) => {
     if (method === "GET") return Response.json({ name: "alice" });
@@ -90,13 +88,7 @@ test("a signal aborts a stream whose producer hangs", async (t) => {
 test("a refused edit ends the stream with the text that the routers have", async (t) => {
   const { result, written } = await start(t, ["one ", "two"], { responses: [() => refusal("READ_ONLY")] });
 
-  assert.deepEqual([(await result).code, written()], ["READ_ONLY", ["done one two", "abort_stream one "]]);
-});
-
-test("routers that do not know abort_stream get an edit instead", async (t) => {
-  const { result, written } = await start(t, ["one ", "two"], { responses: [() => refusal("BODY_TOO_LARGE"), () => refusal("BAD_REQUEST")] });
-
-  assert.deepEqual([(await result).code, written().at(-1)], ["BODY_TOO_LARGE", "aborted one "]);
+  assert.deepEqual([(await result).code, written()], ["READ_ONLY", ["done one two", "abort_stream "]]);
 });
 
 /** One stored message, which takes edits by their version as the routers do. */
@@ -188,18 +180,6 @@ test("a writer that thinks repeats its text until its client closes", async (t) 
   await pass(1_000);
 
   assert.equal(message.edits, edits);
-});
-
-test("a timeline takes a new version as a sign of life, because routers of 0.6.0 keep edited_at", () => {
-  const streams = new SilentStreams(30_000, () => {});
-  const message = { id: "alice~bob/1", stream: "open" };
-  const shown = [1, 2].map((version) => {
-    streams.observe([{ message, json: { id: message.id, sent_at: "2020-01-01T00:00:00Z", version } }]);
-    return streams.marked(message).stream;
-  });
-  streams.close();
-
-  assert.deepEqual(shown, ["interrupted", "open"]);
 });
 
 test("a stream that is aborted while its first chunk is refused sends nothing more", { timeout: 5_000 }, async () => {

@@ -140,21 +140,21 @@ test("a saved change expires, and waits for a retry", async (t) => {
   assert.equal((await later.next(false)).method, "PATCH");
 });
 
-test("edits have rising versions above the stored one, unless the routers know none", async (t) => {
+test("edits have rising versions above the stored one", async (t) => {
   const { timeline, read, next } = await open(t);
   const ahead = Date.now() + 1e9;
   await read(page([{ ...stored(1, "original", "alice"), version: ahead }]));
   const results = [timeline.edit("alice~bob/1", "first"), timeline.edit("alice~bob/1", "second")];
 
   const versions = [];
-  for (const response of [done(), problem("BAD_REQUEST"), done()]) {
+  for (const response of [done(), done()]) {
     const { url, resolve } = await next(false);
     versions.push(url.searchParams.get("version"));
     assert.ok(versions[0]);
     resolve(response);
   }
 
-  assert.deepEqual([versions, await Promise.all(results)], [[String(ahead + 1), String(ahead + 2), null], [true, true]]);
+  assert.deepEqual([versions, await Promise.all(results)], [[String(ahead + 1), String(ahead + 2)], [true, true]]);
 });
 
 test("a stream shows no edit, and is interrupted while it is silent", async (t) => {

@@ -66,21 +66,6 @@ test("the list is bounded, and a foreign or damaged state is ignored", async (t)
   }
 });
 
-test("an older router is not asked for changes, and the timeline reloads instead", async (t) => {
-  const { cluster, read, texts } = await open(t, { format: 14 });
-  await read(problem("BAD_REQUEST"), page([stored(1, "secret")], null));
-  await read(page([{ ...stored(1, ""), retracted: true }], null));
-  assert.deepEqual(texts(), [""]);
-  assert.deepEqual(cluster.socket.sent("watch"), [{ own_activity: true, typing: false }]);
-});
-
-test("an older relay's refusal of the selection does not end the client", async (t) => {
-  const { cluster } = await open(t);
-  await cluster.breakStream({ error: { code: "PROTOCOL_VIOLATION", message: "the frame does not match ClientFrame: Cannot find field: changes in message" } });
-  await cluster.breakStream();
-  assert.deepEqual(cluster.sockets.map((socket) => socket.sent("watch")[0].changes), [true, undefined, true]);
-});
-
 test("a reaction key that a URL would resolve is refused", async (t) => {
   const { http } = (await open(t)).client;
   for (const key of ["", ".", "..", [".."], undefined]) {

@@ -8,12 +8,12 @@ const turn = () => new Promise(setImmediate);
 const STEP_MS = 100;
 
 /** Connects a client in a page. The test controls the timers and, separately, the clock. */
-async function onPage(t, { idlePingMs, splitsFrames = true, ...options } = {}) {
+async function onPage(t, { idlePingMs, ...options } = {}) {
   const [document, window] = [Object.assign(new EventTarget(), { hidden: false }), new EventTarget()];
   const bound = (name) => window[name].bind(window);
   const globals = { document, addEventListener: bound("addEventListener"), removeEventListener: bound("removeEventListener") };
   Object.assign(globalThis, globals);
-  const cluster = Object.assign(new FakeCluster(), { splitsFrames });
+  const cluster = new FakeCluster();
   cluster.attached.idle_ping_ms = idlePingMs;
   t.mock.timers.enable({ apis: ["setTimeout"] });
   const clock = { now: 0 };
@@ -54,13 +54,12 @@ test("a dead socket does not lengthen the next timeout", async (t) => {
   assert.deepEqual(await times(5, silence), Array(5).fill(6_000));
 });
 
-for (const [cause, options, begin] of [
-  ["a router that shows no progress", { splitsFrames: false }, () => {}],
-  ["a download", {}, (socket) => socket.push("part", "+")],
-  ["an upload", {}, (socket) => socket.push({ outcomes: {} })],
+for (const [cause, begin] of [
+  ["a download", (socket) => socket.push("part", "+")],
+  ["an upload", (socket) => socket.push({ outcomes: {} })],
 ]) {
   test(`the timeout doubles for ${cause}`, async (t) => {
-    const { cluster, silence } = await onPage(t, options);
+    const { cluster, silence } = await onPage(t);
 
     assert.deepEqual(await times(3, () => silence(() => begin(cluster.socket))), [6_000, 11_000, 21_000]);
   });

@@ -1,32 +1,11 @@
-// Schedules, cancellations and notices: races and older routers, which only a fake can play reliably.
+// Schedules, cancellations and notices: races, which only a fake can play reliably.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { scheduleRequest } from "../src/schedules.js";
 import { eventually, FakeCluster, fakeQueue } from "./support/fake.js";
 
-function clusterOf(format, splitsFrames = true) {
-  const cluster = Object.assign(new FakeCluster(), { splitsFrames });
-  cluster.attached.supported_format = format;
-  return cluster;
-}
-
-for (const [older, format, splitsFrames] of [["leader", 13, true], ["relay", 14, false]]) {
-  test(`sends no new field to an older ${older}, and refuses a schedule`, async (t) => {
-    const cluster = clusterOf(format, splitsFrames);
-    const client = await cluster.connect(t, { fetch: fakeQueue().fetch });
-    client.subscribe(() => {});
-    client.queue("jobs").work(() => {});
-    client.watch({ onTyping: () => {} });
-
-    await assert.rejects(client.schedule("bob", "later", { delayMs: 1 }), { code: "UPGRADE_PENDING" });
-
-    assert.doesNotMatch(JSON.stringify(cluster.socket.frames), /report_notices|cancelled_jobs|schedule/);
-    assert.deepEqual(cluster.errors, []);
-  });
-}
-
 test("a schedule needs exactly one valid due time", async (t) => {
-  const cluster = clusterOf(14);
+  const cluster = new FakeCluster();
   const client = await cluster.connect(t);
 
   for (const due of [undefined, {}, { delayMs: 1, at: new Date() }, { at: "tomorrow" }, { at: new Date(NaN) }]) {
@@ -38,7 +17,7 @@ test("a schedule needs exactly one valid due time", async (t) => {
 });
 
 test("a retraction skips its prefetched message, and notices are confirmed in inbox order", async (t) => {
-  const cluster = clusterOf(14);
+  const cluster = new FakeCluster();
   const client = await cluster.connect(t);
   const seen = [];
   const { promise: gate, resolve: release } = Promise.withResolvers();
@@ -58,7 +37,7 @@ test("a retraction skips its prefetched message, and notices are confirmed in in
 });
 
 test("a job whose cancellation overtakes its lease is returned without being started", async (t) => {
-  const [cluster, queue, started] = [clusterOf(14), fakeQueue(), []];
+  const [cluster, queue, started] = [new FakeCluster(), fakeQueue(), []];
   const client = await cluster.connect(t, { fetch: queue.fetch });
   client.queue("jobs").work(({ id }) => started.push(id), { concurrency: 2 });
   await cluster.breakStream();
@@ -73,7 +52,7 @@ test("a job whose cancellation overtakes its lease is returned without being sta
 });
 
 test("without the signal, an extension aborts only the cancelled job of its lease", async (t) => {
-  const [cluster, queue] = [clusterOf(14), fakeQueue({ extension: { cancelled: ["jobs/2"] } })];
+  const [cluster, queue] = [new FakeCluster(), fakeQueue({ extension: { cancelled: ["jobs/2"] } })];
   cluster.attached.scopes = [];
   const client = await cluster.connect(t, { fetch: queue.fetch });
   const signals = [];
@@ -96,7 +75,7 @@ test("without the signal, an extension aborts only the cancelled job of its leas
 for (const [answered, options] of [["CANCELLED", {}], ["EXPIRED", {}], ["CANCELLED", { exactStates: false, reportCancellations: false }]]) {
   test(`a cancellation that the router calls ${answered} is CANCELLED, with the options ${JSON.stringify(options)}`, async (t) => {
     const state = "CANCELLED";
-    const cluster = clusterOf(14);
+    const cluster = new FakeCluster();
     const ended = { peer: "bob", state: answered, cancelled: true };
     // The response to both the status query and the wait for a reply.
     cluster.status = { ...ended, recipients: [ended], job: ended };

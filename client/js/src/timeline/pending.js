@@ -112,9 +112,9 @@ export class PendingSends {
   /**
    * @param {string | Uint8Array} content
    * @param {SendOptions} options
-   * @param {{after: number, keyed: boolean}} position `keyed` adds an idempotency key
+   * @param {{after: number}} position
    */
-  add(content, options, { after, keyed }) {
+  add(content, options, { after }) {
     const { request, bodyBytes } = sendRequest(this.#host.to, content, options);
     const bytes = [...this.#entries.values()].reduce((sum, { message }) => sum + message.body.length, bodyBytes);
     if (this.#entries.size >= SENDS_MAX || bytes > BODY_BYTES_MAX) {
@@ -122,7 +122,7 @@ export class PendingSends {
     }
     const key = crypto.getRandomValues(new Uint32Array(4)).join("-");
     const contentType = request.send.content_type ?? "";
-    const idempotencyKey = options.idempotencyKey ?? (keyed ? key : undefined);
+    const idempotencyKey = options.idempotencyKey ?? key;
     // The interrupted sends go first, so that this one cannot overtake them.
     this.resume();
     const { bodies, mentions } = request.send;

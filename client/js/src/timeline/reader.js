@@ -11,7 +11,7 @@ const CHANGE_PAGES_MAX = 3;
 
 /** Fills a window from the history. Calls must not overlap: each response is then at least as new as the previous one. */
 export class HistoryReader {
-  /** @type {string | null | undefined} undefined until the window is loaded, and null before cluster format 15 */
+  /** @type {string | null | undefined} undefined until the window is loaded, and null if it was saved without a revision */
   revision;
   /** @type {Jump | undefined} where the next catch-up moves the window. Replacing it discards the pages that are in progress for it. */
   jump;
@@ -76,7 +76,7 @@ export class HistoryReader {
   async older() {
     const { first: before, hasOlder, capacity } = this.#window;
     if (!hasOlder || before === 0) return;
-    const page = await this.#page({ before, limit: Math.min(PAGE, capacity), states: this.revision ? true : undefined });
+    const page = await this.#page({ before, limit: Math.min(PAGE, capacity), states: true });
     // Live messages may have pushed the first one out.
     if (this.#window.first === before) this.#window.prepend(page);
   }
@@ -126,7 +126,7 @@ export class HistoryReader {
       this.jump = undefined;
       this.#window.moveTo(older, newer, asked);
       // The earlier of the two revisions, so that the next catch-up covers a change between the reads.
-      this.revision = newer.revision ?? null;
+      this.revision = newer.revision;
       this.anchor = target === undefined ? undefined : (newer.messages[0] ?? older.messages.at(-1))?.id;
       return true;
     } catch (error) {
@@ -175,7 +175,7 @@ export class HistoryReader {
         if (window.first > last) return false;
       }
     } catch (error) {
-      if (isUnsupported(error) || hasCode(error, "REVISION_EXPIRED", "BAD_ID")) return false;
+      if (hasCode(error, "BAD_REQUEST", "REVISION_EXPIRED", "BAD_ID")) return false;
       throw error;
     }
   }
@@ -197,24 +197,12 @@ export class HistoryReader {
   async #reload(before, count) {
     const window = this.#window;
     const asked = window.ask();
-    const query = { before, limit: Math.min(count, window.capacity) };
-    const page = await this.#page({ ...query, states: this.revision === null ? undefined : true }).catch((error) => {
-      if (isUnsupported(error)) return this.#page(query);
-      throw error;
-    });
+    const page = await this.#page({ before, limit: Math.min(count, window.capacity), states: true });
     window.hasOlder = page.more;
     window.hasNewer = before !== undefined;
     window.replaceAfter(0, { ...page, more: false }, asked);
-    this.revision = page.revision ?? null;
+    this.revision = page.revision;
   }
-}
-
-/**
- * Whether a router or its leader may be too old for the request's parameters.
- * @param {unknown} error
- */
-function isUnsupported(error) {
-  return hasCode(error, "BAD_REQUEST", "UPGRADE_PENDING");
 }
 
 /**

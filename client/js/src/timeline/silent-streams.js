@@ -4,7 +4,7 @@
 export class SilentStreams {
   #limitMs;
   #changed;
-  /** @type {Map<string, {editedAt: string, version?: number, updatedAt: number}>} the open streams by id */
+  /** @type {Map<string, {editedAt: string, updatedAt: number}>} the open streams by id */
   #open = new Map();
   /** @type {ReturnType<typeof setTimeout> | undefined} */
   #timer;
@@ -31,9 +31,8 @@ export class SilentStreams {
       if (message.stream !== "open") continue;
       const editedAt = json.edited_at ?? json.sent_at;
       const before = known.get(json.id);
-      // Routers of version 0.6.0 give a writer's sign of life a new version, but no new time.
-      const isSame = before && before.version === json.version && Date.parse(before.editedAt) === Date.parse(editedAt);
-      this.#open.set(json.id, isSame ? before : { editedAt, version: json.version, updatedAt: before ? now : Math.min(now, Date.parse(editedAt)) });
+      const isSame = before && Date.parse(before.editedAt) === Date.parse(editedAt);
+      this.#open.set(json.id, isSame ? before : { editedAt, updatedAt: before ? now : Math.min(now, Date.parse(editedAt)) });
     }
     const next = Math.min(...[...this.#open.values()].map(({ updatedAt }) => updatedAt + this.#limitMs - now).filter((ms) => ms > 0));
     clearTimeout(this.#timer);

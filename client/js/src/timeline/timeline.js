@@ -188,8 +188,7 @@ export class Timeline {
     void this.loadNewest();
     this.#typing.sent();
     const thread = options.thread ?? this.root;
-    // A cluster without revisions may also be too old for idempotency keys.
-    return this.#sends.add(content, { ...options, thread }, { after: this.#window.last, keyed: this.#reader.revision !== null || this.#writer.relay.send !== undefined });
+    return this.#sends.add(content, { ...options, thread }, { after: this.#window.last });
   }
 
   /**

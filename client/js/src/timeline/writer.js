@@ -1,6 +1,5 @@
 import { decodeText } from "../charset.js";
 import { fromBase64, sendRequest } from "../messages.js";
-import { editWithVersion } from "../stream.js";
 import { relayEdit, relaySend } from "./relay.js";
 import { isOutage, isRateLimit, RepeatedCalls } from "./repeated-calls.js";
 
@@ -105,7 +104,7 @@ export class Writer {
     const body = fromBase64(change.body);
     const text = decodeText(body, "");
     const { version } = change;
-    return edit ? relayEdit(edit, { id, text, body, version }, this.#host) : editWithVersion(http, id, change.isText ? text : body, { version });
+    return edit ? relayEdit(edit, { id, text, body, version }, this.#host) : http.edit(id, change.isText ? text : body, { version });
   }
 }
 

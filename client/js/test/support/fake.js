@@ -19,10 +19,6 @@ export class FakeCluster {
   refusals = [];
   attached = { name: "alice", scopes: ["receive"], incarnation: "7", term: "1", epoch: "100", body_bytes_max: 1000, unsettled_requests_max: 100 };
   frozen = false;
-  /** The ports of the routers that, like release 0.6.0, need a name in Hello and omit it from Attached. */
-  oldPorts = [];
-  /** False plays a router of release 0.2.0. */
-  splitsFrames = true;
   /** False plays a proxy that drops the Upgrade header. */
   upgrades = true;
   status = { recipients: [{ peer: "bob", state: "SENT" }], more: false };
@@ -80,11 +76,10 @@ class FakeSocket {
   }
 
   #attach() {
-    const { attached, oldPorts, refusals, splitsFrames } = this.cluster;
-    const isOld = oldPorts.includes(Number(new URL(this.url).port));
-    const error = isOld && !this.sent("hello")[0].name ? { code: "BAD_NAME" } : refusals.shift();
+    const { attached, refusals } = this.cluster;
+    const error = refusals.shift();
     if (error) this.push({ error });
-    else this.push({ attached: isOld ? { ...attached, name: undefined, scopes: undefined } : attached }, splitsFrames ? "." : "");
+    else this.push({ attached }, ".");
   }
 
   close() {}

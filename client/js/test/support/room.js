@@ -7,7 +7,7 @@ export class FakeRoom {
   messages = [];
   trimmed = 0;
   readUpTo = 0;
-  /** Undefined plays a router before release 0.8.0. */
+  /** By default, the message after the read mark. */
   firstUnread;
   /** The parameters of each read. */
   requests = [];
@@ -23,7 +23,6 @@ export class FakeRoom {
 
   static async open(t) {
     const room = new FakeRoom();
-    room.cluster.attached.supported_format = 18;
     room.client = await room.cluster.connect(t, { fetch: (url) => room.#fetch(url) });
     const sockets = Object.getPrototypeOf(room.cluster.socket);
     const { send } = sockets;
@@ -88,7 +87,7 @@ export class FakeRoom {
     if (path.startsWith("/v1/groups/")) return { group: "lobby", channel: true, role: "member" };
     if (path === "/v1/conversations") {
       const unread = this.messages.length - (this.firstUnread ? this.firstUnread - 1 : this.readUpTo);
-      const summary = { conversation: "lobby", name: "lobby", read_up_to: this.readUpTo, unread, first_unread: this.firstUnread };
+      const summary = { conversation: "lobby", name: "lobby", read_up_to: this.readUpTo, unread, first_unread: this.firstUnread ?? this.readUpTo + 1 };
       return { conversations: [summary], more: false };
     }
     const state = { revision: `r${this.#changes.length}`, trimmed_up_to: this.trimmed };

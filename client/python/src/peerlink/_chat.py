@@ -65,7 +65,7 @@ class ChatCalls:
         mentions: Literal["me"] | None = None,
         max_body: int | None = None,
     ) -> Page:
-        """Like `history`, but returns one page with its revision, which is empty until every router runs version 0.4.0."""
+        """Like `history`, but returns one page with its revision."""
         query = {
             "before": before,
             "after": after,

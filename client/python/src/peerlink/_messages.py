@@ -41,7 +41,7 @@ def encode(body: Body) -> tuple[bytes, str]:
 
 
 def _labels(thread: int | None, mentions: Sequence[str]) -> Json:
-    """Returns the parameters for a thread and mentions. Older routers refuse them even if they are empty."""
+    """Returns the parameters for a thread and mentions."""
     if isinstance(mentions, str):
         raise TypeError("mentions must be a list of names, not a string")
     if any(not name or "," in name for name in mentions):
@@ -131,7 +131,7 @@ class MessageCalls:
             sent = await self._submit(to, text, query, headers, type, key)
             return Sent(sent["id"], sent["recipients"])
 
-        async def edit(id: str, text: bytes, type: str, version: int | None, abort_stream: bool) -> Json:
+        async def edit(id: str, text: bytes, type: str, version: int, abort_stream: bool) -> Json:
             query = {"version": version, "abort_stream": abort_stream or None}
             patch = partial(self._transport.request, "PATCH", message_path(id), query=query, repeatable=True)
             return await patch(body=text, headers={"Content-Type": type})

@@ -19,7 +19,7 @@ Chunks = AsyncIterable[str] | Iterable[str]
 # Takes the text and the content type.
 Send = Callable[[bytes, str], Awaitable[Sent]]
 # Takes the message's id, the text, the content type, the version, and whether to abort the stream with its stored text.
-Edit = Callable[[str, bytes, str, int | None, bool], Awaitable[Json]]
+Edit = Callable[[str, bytes, str, int, bool], Awaitable[Json]]
 
 _INTERVAL_SECONDS = 0.25
 # A third of the silence after which a timeline shows a stream as interrupted.
@@ -34,7 +34,6 @@ _CONTENT_TYPE_LENGTH_MAX = 127 - len("; stream=aborted")
 _QUOTED = r'"(?:[^"\\]|\\.)*"'
 # The first branch keeps another parameter's quoted value.
 _OWN_PARAMETERS = re.compile(rf"({_QUOTED})|;\s*(?:stream|charset)=(?:{_QUOTED}|[^;]*)", re.IGNORECASE)
-_FROM_OLDER_ROUTER = ("BAD_REQUEST", "UPGRADE_PENDING")
 
 
 async def _iterate(chunks: Chunks) -> AsyncIterator[str]:
@@ -64,7 +63,6 @@ class Stream:
         self._changed = asyncio.Event()
         # The start of this attempt, plus the number of its edits. Every edit of a later attempt therefore has a higher version.
         self._version = _version_of_now()
-        self._versioned = True
         self._has_edited = False
         self._is_refused = False
         self._may_be_stored = False
@@ -127,7 +125,7 @@ class Stream:
                 cause = self._abort(error)
                 if not (isinstance(error, PeerLinkError) and error.code == "STREAM_SUPERSEDED"):
                     with suppress(Exception):
-                        await self._retry(partial(self._abort_stored, sent.id, written))
+                        await self._retry(partial(self._abort_stored, sent.id))
                 raise cause from cause.__cause__
         if self._failure and state == "aborted":
             raise self._failure
@@ -148,33 +146,19 @@ class Stream:
         while True:
             text, state = bytes(self._text), self._state
             due = _due(text)
-            try:
-                if await self._try_edit(id, text, state):
-                    return text, state, due
-            except PeerLinkError as error:
-                if not self._versioned or error.code not in _FROM_OLDER_ROUTER:
-                    raise
-                self._versioned = False
-                continue
+            if await self._try_edit(id, text, state):
+                return text, state, due
             await asyncio.sleep(due - time.monotonic())
 
-    async def _abort_stored(self, id: str, text: bytes) -> None:
-        """Ends the stream with the text that the routers have. Older routers need `text`, the last one that they accepted."""
-        abort_stream = self._versioned
-        while True:
-            try:
-                if await self._try_edit(id, text, "aborted", abort_stream):
-                    return
-            except PeerLinkError as error:
-                if not abort_stream or error.code not in _FROM_OLDER_ROUTER:
-                    raise
-                abort_stream = False
+    async def _abort_stored(self, id: str) -> None:
+        """Ends the stream with the text that the routers have."""
+        while not await self._try_edit(id, b"", "aborted", abort_stream=True):
+            pass
 
     async def _try_edit(self, id: str, text: bytes, state: str, abort_stream: bool = False) -> bool:
         """Returns False if the edit must be repeated, and raises if a later attempt has taken over."""
         self._version += 1
-        version = self._version if self._versioned else None
-        edited = await self._edit(id, text, f"{self._type}; stream={state}", version, abort_stream)
+        edited = await self._edit(id, text, f"{self._type}; stream={state}", self._version, abort_stream)
         if not edited.get("ignored"):
             self._has_edited = True
             return True
