@@ -115,11 +115,5 @@
         </plugins>
       </build>
     </profile>
-    <!-- Releases 0.2.0 and 0.3.0 cannot open a web port with four cores. -->
-    <profile>
-      <id>earlier-release</id>
-      <activation><property><name>peerlink.release</name></property></activation>
-      <properties><router.cores>2</router.cores></properties>
-    </profile>
   </profiles>
 </project>

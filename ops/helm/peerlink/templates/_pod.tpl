@@ -1,6 +1,6 @@
 {{/*
 What the routers' pods share with the pod that checks their configuration.
-With --reuse-values, Helm supplies the defaults of the installed chart, so any value that 0.3.0 lacks can be missing.
+With --reuse-values, Helm supplies the defaults of the installed chart, so any value that the last release lacks can be missing.
 */}}
 
 {{/* The configuration is part of the pod, so a container that restarts never reads that of a later revision. */}}

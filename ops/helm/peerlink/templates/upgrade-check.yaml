@@ -23,9 +23,6 @@ the last pod even if another is down, and consults no disruption budget.
       {{- if and $ready (not $.suffix) }}
         {{- $problems = append $problems (printf "%s is still a voter (run: peerlink cluster remove %s)" $id $id) }}
       {{- end }}
-    {{- else if and $pod $.Values.listeners (not (hasKey $labels "app.kubernetes.io/part-of")) }}
-      {{- /* The clients' Service would select none of these pods. */}}
-      {{- $problems = append $problems (printf "%s must be upgraded before you add listeners" $id) }}
     {{- else if and $rolls (or $pod (lt $ordinal (int (dig "spec" "replicas" 0 $set)))) }}
       {{- if not $ready }}
         {{- $problems = append $problems (printf "%s is not ready" $id) }}

@@ -1,7 +1,6 @@
 package io.peerlink.integration.compatibility;
 
 import io.peerlink.cli.output.EventType;
-import io.peerlink.integration.compatibility.answers.Answers;
 import io.peerlink.integration.structure.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -9,7 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The files that record each release, and the program that writes them. See {@code docs/compatibility.md}. */
+/** The files that record each release, and the program that writes them. See {@code tests-integration/DESIGN.md}. */
 public final class Baseline {
     /** Compressed, because the members that protoc generates take about a megabyte. */
     static final String JAVA_API = "java-api.txt.gz";
@@ -23,14 +22,14 @@ public final class Baseline {
     static final String STORED_DATA = "stored-data.zip";
     static final String UNRAISED_DATA = "log-format-10.zip";
     static final String MIGRATING_BACKUP = "migrating-backup.zip";
-    public static final String ANSWERS = "http-answers.jsonl.gz";
+    static final String MANUAL_NAMES = "manual-names.txt";
 
     private static final Path DIRECTORY = Checkout.root().resolve("tests-integration/src/test/baseline");
 
     private Baseline() {}
 
     /** Returns this baseline file from each release that has it, oldest first. Fails if no release has it. */
-    public static List<Path> all(String file) throws IOException {
+    static List<Path> all(String file) throws IOException {
         try (Stream<Path> releases = Files.list(DIRECTORY)) {
             List<Path> found = releases.map(release -> release.resolve(file))
                     .filter(Files::exists)
@@ -43,6 +42,11 @@ public final class Baseline {
         }
     }
 
+    /** Returns this baseline file from the last release. */
+    static Path last(String file) throws IOException {
+        return all(file).getLast();
+    }
+
     /**
      * @param args the release's version and its distribution directory, whose jars must be the only PeerLink jars on the
      *     class path
@@ -50,6 +54,7 @@ public final class Baseline {
     public static void main(String[] args) throws Exception {
         Path baseline = Files.createDirectories(DIRECTORY.resolve(args[0]));
         Path distribution = Path.of(args[1]).toAbsolutePath();
+        Manual.ofCheckout(Checkout.root()).write(baseline.resolve(MANUAL_NAMES));
         JavaApi.ofSdk().write(baseline.resolve(JAVA_API));
         ProtoSchema.of(ProtoSchema.files()).write(baseline.resolve(PROTO_SCHEMA));
         JsonApi.ofOpenApi(Files.readString(distribution.resolve("openapi.json")))
@@ -60,7 +65,6 @@ public final class Baseline {
         ScriptedApis.mcpTools(distribution).write(baseline.resolve(MCP_TOOLS));
         StoredDataFixture.write(distribution, baseline.resolve(STORED_DATA));
         UnraisedFixture.write(distribution, baseline.resolve(UNRAISED_DATA), baseline.resolve(MIGRATING_BACKUP));
-        Answers.record(distribution, baseline.resolve(ANSWERS));
     }
 
     static List<String> eventTypes() {

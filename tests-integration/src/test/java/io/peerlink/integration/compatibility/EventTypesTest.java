@@ -10,12 +10,12 @@ import org.junit.jupiter.api.Test;
 /** Scripts that read a release's JSON output recognize this build's events. */
 final class EventTypesTest {
     @Test
-    void theCommandLineKeepsEveryReleasedType() throws IOException {
-        for (Path baseline : Baseline.all(Baseline.CLI_EVENT_TYPES)) {
-            assertThat(Files.readAllLines(baseline))
-                    .as("%s", baseline)
-                    .contains("groupcreated")
-                    .isSubsetOf(Baseline.eventTypes());
-        }
+    void theCommandLineKeepsTheDocumentedTypes() throws IOException {
+        Path baseline = Baseline.last(Baseline.CLI_EVENT_TYPES);
+
+        assertThat(Files.readAllLines(baseline))
+                .filteredOn(Manual.beside(baseline)::shows)
+                .contains("groupcreated")
+                .isSubsetOf(Baseline.eventTypes());
     }
 }

@@ -44,14 +44,13 @@ final class JavaApi {
         return api;
     }
 
-    /** Describes each change that breaks source or binary compatibility. */
-    static List<String> breakingChanges(Signatures baseline, Signatures current) {
-        List<String> changes = new ArrayList<>(baseline.missingFrom(current, JavaApi::provides));
+    /** Describes each change that breaks the source or the classes of a program that follows the manual. */
+    static List<String> breakingChanges(Signatures baseline, Manual manual, Signatures current) {
+        List<String> changes = new ArrayList<>(
+                manual.shownPart(baseline, current, JavaApi::nameOf).missingFrom(current, JavaApi::provides));
         for (String type : baseline.types()) {
             Set<String> released = baseline.members(type);
-            // protoc adds a method to a message's OrBuilder interface for each new field. Only generated code
-            // implements those interfaces.
-            if (released.contains(EXTENSIBLE) && !type.matches("io\\.peerlink\\.protocol\\..*OrBuilder")) {
+            if (isCallback(type, released)) {
                 current.members(type).stream()
                         .filter(member -> member.startsWith("abstract ") && !released.contains(member))
                         .forEach(member -> changes.add(type + ": existing implementations lack: " + member));
@@ -60,11 +59,30 @@ final class JavaApi {
         return changes;
     }
 
-    /** A member may lose the modifiers abstract, final and protected. */
+    /** Applications implement the handlers and listeners, which have at most one abstract method. Only protoc implements an OrBuilder. */
+    private static boolean isCallback(String type, Set<String> members) {
+        return members.contains(EXTENSIBLE)
+                && !type.endsWith("OrBuilder")
+                && members.stream()
+                                .filter(member -> member.startsWith("abstract "))
+                                .count()
+                        <= 1;
+    }
+
+    private static String nameOf(String type, String member) {
+        if (member.matches("extensible|extends .*|(\\w+ )*(class|interface)(<.*)?")) {
+            return Manual.lastName(type);
+        }
+        String name = Manual.lastName(member.split("[(=]", 2)[0]);
+        return name.equals("new") ? "new " + Manual.lastName(type) : name;
+    }
+
+    /** A member may lose the modifiers abstract, final and protected. A method may become abstract, which callers do not notice. */
     private static boolean provides(Set<String> members, String released) {
         return Stream.of(released, released.replaceFirst("^(abstract|final) ", ""))
-                .flatMap(member -> Stream.of(member, member.replaceFirst("protected ", "")))
-                .anyMatch(members::contains);
+                        .flatMap(member -> Stream.of(member, member.replaceFirst("protected ", "")))
+                        .anyMatch(members::contains)
+                || (members.contains("interface") && members.contains("abstract " + released));
     }
 
     private static boolean isVisible(Class<?> type) {

@@ -14,22 +14,22 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Applications that were written or compiled against the released SDK work with this one. */
+/** Applications that follow the last release's manual compile and link against this SDK. */
 final class JavaApiTest {
+    private static final Manual MANUAL = Manual.ofText("The field hidden is not in code: `new A().m()`, `A.N`, `A.Y`.");
+
     @TempDir
     private Path scratch;
 
     @Test
-    void theSdkIsCompatibleWithEveryRelease() throws IOException {
-        Signatures current = JavaApi.ofSdk();
-        for (Path baseline : Baseline.all(Baseline.JAVA_API)) {
-            Signatures released = Signatures.read(baseline);
+    void theSdkKeepsTheDocumentedNames() throws IOException {
+        Path baseline = Baseline.last(Baseline.JAVA_API);
+        Signatures released = Signatures.read(baseline);
+        Manual manual = Manual.beside(baseline);
 
-            assertThat(released.members("io.peerlink.client.PeerLinkClient")).contains("abstract String name()");
-            assertThat(JavaApi.breakingChanges(released, current))
-                    .as("%s", baseline)
-                    .isEmpty();
-        }
+        assertThat(released.members("io.peerlink.client.PeerLinkClient")).contains("abstract String name()");
+        assertThat(manual.names()).contains("PeerLinkClient", "name");
+        assertThat(JavaApi.breakingChanges(released, manual, JavaApi.ofSdk())).isEmpty();
     }
 
     @ParameterizedTest
@@ -56,7 +56,8 @@ final class JavaApiTest {
             public record A(int x) {}                  | public record A(int x, int y) {}                    | new(int)
             """)
     void aBreakingChangeIsDetected(String before, String after, String finding) throws Exception {
-        assertThat(JavaApi.breakingChanges(compile(before), compile(after))).anyMatch(found -> found.contains(finding));
+        assertThat(JavaApi.breakingChanges(compile(before), MANUAL, compile(after)))
+                .anyMatch(found -> found.contains(finding));
     }
 
     @ParameterizedTest
@@ -69,9 +70,13 @@ final class JavaApiTest {
             public interface A { void m(); }       | public interface A { default void m() {} }
             public enum A { X }                    | public enum A { X, Y }
             public record A(int x) {}              | public record A(int x, int y) { public A(int x) { this(x, 0); } }
+            public class A { public int hidden; }  | public class A {}
+            public class A { public void other() {} } | public class A { public void other(int n) {} }
+            public interface A { void a(); void b(); default void m() {} } | public interface A { void a(); void b(); void m(); void c(); }
             """)
     void aCompatibleChangePasses(String before, String after) throws Exception {
-        assertThat(JavaApi.breakingChanges(compile(before), compile(after))).isEmpty();
+        assertThat(JavaApi.breakingChanges(compile(before), MANUAL, compile(after)))
+                .isEmpty();
     }
 
     private Signatures compile(String source) throws IOException, ClassNotFoundException {

@@ -17,9 +17,6 @@ final class JsonApi {
     private static final Pattern DEMAND =
             Pattern.compile("(requestBody|parameters|inputSchema)\\b.*\\.required = (?!false).*");
 
-    /** Only requests contain a duration, and routers now accept more forms than this released pattern. */
-    private static final String WIDENED = "pattern = ^(0|[0-9]{1,9}(ms|s|m|h|d))$";
-
     private JsonApi() {}
 
     static Signatures ofOpenApi(String json) {
@@ -53,15 +50,16 @@ final class JsonApi {
         List<String> changes = new ArrayList<>(
                 baseline.missingFrom(current, (facts, released) -> facts.contains(released) || isDemand(released)));
         for (String type : baseline.types()) {
+            Set<String> released = baseline.members(type);
             current.members(type).stream()
-                    .filter(fact -> isDemand(fact) && !baseline.members(type).contains(fact))
+                    .filter(fact -> !released.isEmpty() && isDemand(fact) && !released.contains(fact))
                     .forEach(fact -> changes.add(type + ": existing callers do not meet: " + fact));
         }
         return changes;
     }
 
     private static boolean isDemand(String fact) {
-        return fact.equals(WIDENED) || DEMAND.matcher(fact).matches();
+        return DEMAND.matcher(fact).matches();
     }
 
     private static void add(Signatures api, String type, String path, JsonElement value) {

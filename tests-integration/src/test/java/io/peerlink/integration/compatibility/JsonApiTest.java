@@ -4,13 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.peerlink.integration.support.web.OpenApi;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Programs that were written against a release's HTTP API work with this one. */
+/** Programs that were written against the last release's HTTP API work with this one. The HTTP reference shows all of it. */
 final class JsonApiTest {
     private static final String SAMPLE = """
             {paths: {'/a': {post: {
@@ -22,15 +21,12 @@ final class JsonApiTest {
             """;
 
     @Test
-    void theHttpApiIsCompatibleWithEveryRelease() throws IOException {
-        for (Path baseline : Baseline.all(Baseline.HTTP_API)) {
-            Signatures released = Signatures.read(baseline);
+    void theHttpApiIsCompatibleWithTheLastRelease() throws IOException {
+        Signatures released = Signatures.read(Baseline.last(Baseline.HTTP_API));
 
-            assertThat(released.types()).contains("POST /v1/peers", "schemas/Problem");
-            assertThat(JsonApi.breakingChanges(released, JsonApi.ofOpenApi(OpenApi.DOCUMENT.toString())))
-                    .as("%s", baseline)
-                    .isEmpty();
-        }
+        assertThat(released.types()).contains("POST /v1/peers", "schemas/Problem");
+        assertThat(JsonApi.breakingChanges(released, JsonApi.ofOpenApi(OpenApi.DOCUMENT.toString())))
+                .isEmpty();
     }
 
     @ParameterizedTest

@@ -8,7 +8,6 @@ import io.peerlink.protocol.v1.FormatOptions.OperationTraits;
 import io.peerlink.server.edge.api.Operations;
 import io.peerlink.statemachine.Formats;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -31,8 +30,7 @@ final class OperationSchemaTest {
 
     @Test
     void anUnreleasedRpcNeedsTheNewestFormat() throws IOException, ReflectiveOperationException {
-        List<Path> releases = Baseline.all(Baseline.PROTO_SCHEMA);
-        Signatures released = Signatures.read(releases.get(releases.size() - 1));
+        Signatures released = Signatures.read(Baseline.last(Baseline.PROTO_SCHEMA));
 
         assertThat(unaryRpcs().stream()
                         .filter(rpc -> !isIn(released, rpc) && traits(rpc).getLogFormat() != Formats.NEWEST)

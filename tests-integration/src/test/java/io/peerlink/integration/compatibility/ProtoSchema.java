@@ -13,10 +13,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /** Extracts the names, numbers and types that the .proto files define, and finds the changes that break them. */
 final class ProtoSchema {
+    private static final Pattern STORED = Pattern.compile("peerlink\\.(log|state)\\.");
+    private static final Pattern FIELD = Pattern.compile("(\\w+) = (\\d+)");
+
     private ProtoSchema() {}
 
     /** The compiled .proto files of the public protocol, the log commands and the state records. */
@@ -46,9 +51,24 @@ final class ProtoSchema {
         return schema;
     }
 
-    /** Describes each definition of the baseline that was removed or changed. Additions are compatible. */
-    static List<String> breakingChanges(Signatures baseline, Signatures current) {
-        return baseline.missingFrom(current, Set::contains);
+    /**
+     * Describes each definition of the baseline that was removed or changed. Additions are compatible. A field may be removed if its number
+     * is reserved and the manual does not show it, unless logs or tables can contain it.
+     */
+    static List<String> breakingChanges(Signatures baseline, Manual manual, Signatures current) {
+        Signatures required = new Signatures();
+        for (String type : baseline.types()) {
+            baseline.members(type).stream()
+                    .filter(member ->
+                            STORED.matcher(type).lookingAt() || !isRetired(member, manual, current.members(type)))
+                    .forEach(member -> required.add(type, member));
+        }
+        return required.missingFrom(current, Set::contains);
+    }
+
+    private static boolean isRetired(String member, Manual manual, Set<String> current) {
+        Matcher field = FIELD.matcher(member);
+        return field.find() && !manual.shows(field.group(1)) && current.contains("reserved " + field.group(2));
     }
 
     private static void add(Signatures schema, String scope, DescriptorProto message) {

@@ -31,19 +31,15 @@ final class ProtoSchemaTest {
             """;
 
     @Test
-    void theSchemasAreCompatibleWithEveryRelease() throws Exception {
-        for (Path baseline : Baseline.all(Baseline.PROTO_SCHEMA)) {
-            Signatures released = Signatures.read(baseline);
+    void theSchemasAreCompatibleWithTheLastRelease() throws Exception {
+        Path baseline = Baseline.last(Baseline.PROTO_SCHEMA);
+        Signatures released = Signatures.read(baseline);
 
-            assertThat(released.types())
-                    .contains(
-                            "peerlink/v1/session.proto",
-                            "peerlink/log/v1/command.proto",
-                            "peerlink/state/v1/record.proto");
-            assertThat(ProtoSchema.breakingChanges(released, ProtoSchema.of(ProtoSchema.files())))
-                    .as("%s", baseline)
-                    .isEmpty();
-        }
+        assertThat(released.types())
+                .contains(
+                        "peerlink/v1/session.proto", "peerlink/log/v1/command.proto", "peerlink/state/v1/record.proto");
+        assertThat(ProtoSchema.breakingChanges(released, Manual.beside(baseline), ProtoSchema.of(ProtoSchema.files())))
+                .isEmpty();
     }
 
     @Test
@@ -94,9 +90,20 @@ final class ProtoSchemaTest {
         assertThat(changes(before, after)).isEmpty();
     }
 
+    @ParameterizedTest
+    @CsvSource({"p, `text`, true", "p, `id`, false", "peerlink.log.v1, `text`, false"})
+    void aFieldMayGiveWayToAReservedNumberUnlessItIsShownOrStored(String scope, String manual, boolean passes)
+            throws IOException {
+        String before = SAMPLE.replace("package: \"p\"", "package: \"" + scope + "\"");
+        String after = before.replaceFirst("field \\{ name: \"id\".*", "reserved_range { start: 1 end: 2 }");
+
+        assertThat(ProtoSchema.breakingChanges(schema(before), Manual.ofText(manual), schema(after)))
+                .hasSize(passes ? 0 : 1);
+    }
+
     private static List<String> changes(String before, String after) throws IOException {
         assertThat(SAMPLE).contains(before);
-        return ProtoSchema.breakingChanges(schema(SAMPLE), schema(SAMPLE.replace(before, after)));
+        return ProtoSchema.breakingChanges(schema(SAMPLE), Manual.ofText(""), schema(SAMPLE.replace(before, after)));
     }
 
     private static Signatures schema(String text) throws IOException {

@@ -13,7 +13,6 @@ import io.peerlink.protocol.v1.FormatOptions;
 import io.peerlink.schema.RequestFormats;
 import io.peerlink.statemachine.Formats;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -35,8 +34,7 @@ final class RequestFormatTest {
 
     @Test
     void everyNewPartOfARequestDeclaresItsFormat() throws IOException, ReflectiveOperationException {
-        List<Path> releases = Baseline.all(Baseline.PROTO_SCHEMA);
-        Check check = new Check(Signatures.read(releases.get(releases.size() - 1)));
+        Check check = new Check(Signatures.read(Baseline.last(Baseline.PROTO_SCHEMA)));
         ProtoSchema.descriptors().stream()
                 .filter(file -> file.getPackage().equals("peerlink.v1"))
                 .forEach(check::visit);

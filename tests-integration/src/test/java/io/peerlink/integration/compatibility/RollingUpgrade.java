@@ -14,10 +14,7 @@ import io.peerlink.client.admin.ClusterClient;
 import io.peerlink.client.admin.RouterInfo;
 import io.peerlink.integration.storage.CheckpointIT;
 import io.peerlink.integration.support.Distribution;
-import io.peerlink.integration.support.Frames;
-import io.peerlink.integration.support.RawSession;
 import io.peerlink.integration.support.RouterProcesses;
-import io.peerlink.protocol.v1.ListGroupsRequest;
 import io.peerlink.statemachine.Formats;
 import io.peerlink.statemachine.snapshot.CheckpointFiles;
 import java.io.IOException;
@@ -35,7 +32,7 @@ import org.junit.jupiter.api.Test;
 /**
  * Upgrades three routers from a release to this build, one at a time, while the release's clients send and receive.
  *
- * <p>It needs the release's distribution, so it runs only on request; {@code docs/compatibility.md} has the command.
+ * <p>It needs the release's distribution, so it runs only on request; {@code tests-integration/DESIGN.md} has the command.
  */
 @RouterProcesses(4)
 final class RollingUpgrade {
@@ -59,20 +56,16 @@ final class RollingUpgrade {
         CheckpointFiles.recreate(directory);
         install(release.home());
         cluster = LocalCluster.prepare(installed, directory.resolve("cluster"), 3, CONFIG);
-        if (release.hasHttpApi()) {
-            cluster.withWeb();
-        }
+        cluster.withWeb();
         cluster.start();
         String leader = cluster.awaitLeader(LONG_PATIENCE).clientAddress();
         releasedFormat = status.logFormats(leader).supported();
         await().atMost(LONG_PATIENCE).until(() -> status.logFormats(leader).inForce() == releasedFormat);
         startLoad("java", release.java(UpgradeLoad.class, cluster.servers()));
-        if (release.hasHttpApi()) {
-            startLoad("javascript", release.node("compatibility/upgrade-load.js", cluster.webUrls()));
-            await().atMost(LONG_PATIENCE)
-                    .until(() -> Files.readString(directory.resolve("javascript.log"))
-                            .contains("started"));
-        }
+        startLoad("javascript", release.node("compatibility/upgrade-load.js", cluster.webUrls()));
+        await().atMost(LONG_PATIENCE)
+                .until(() ->
+                        Files.readString(directory.resolve("javascript.log")).contains("started"));
     }
 
     @AfterEach
@@ -88,9 +81,6 @@ final class RollingUpgrade {
         LocalRouter last = cluster.routers().get(2);
         lead(last);
         restart(first, Distribution.home());
-        if (!release.hasHttpApi()) {
-            redirectsToAnOldLeader(first);
-        }
         lead(first);
 
         // An upgraded router leads two old ones, and can still be downgraded afterwards.
@@ -118,19 +108,6 @@ final class RollingUpgrade {
         Replicas replicas = new Replicas(cluster);
         replicas.assertEqualDigests();
         replicas.assertNoDivergenceLogged();
-    }
-
-    /** Release 0.1.0 has no relay. */
-    private void redirectsToAnOldLeader(LocalRouter upgraded) {
-        String leader = cluster.awaitLeader(LONG_PATIENCE).clientAddress();
-        try (RawSession session = RawSession.open(upgraded.clientAddress())) {
-            assertThatThrownBy(() -> session.queries().listGroups(ListGroupsRequest.getDefaultInstance()))
-                    .hasMessageContaining("NOT_LEADER: the leader is " + leader);
-            assertThat(session.send(Frames.hello("early")).error().getLeaderAddress())
-                    .isEqualTo(leader);
-        }
-        assertThat(new ClusterAdmin(List.of(upgraded.clientAddress()), LONG_PATIENCE).invites())
-                .isEmpty();
     }
 
     private void refusesToAddAnOldRouter() throws IOException {

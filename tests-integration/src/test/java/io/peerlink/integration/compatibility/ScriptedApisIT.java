@@ -7,38 +7,31 @@ import io.peerlink.integration.support.Tools;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Set;
+import java.util.function.BinaryOperator;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** JavaScript programs, Python programs and agents that were written against a release work with this build. */
+/** JavaScript programs, Python programs and agents that follow the last release's manual work with this build. */
 @Tag("parallel")
 final class ScriptedApisIT {
     @Test
     void theJavaScriptClientKeepsItsExportsAndOptions() throws IOException {
         Tools.require("node");
         Signatures current = ScriptedApis.javaScript(Distribution.checkout().resolve("client/js"));
-        for (Path baseline : Baseline.all(Baseline.JAVASCRIPT_API)) {
-            Signatures released = Signatures.read(baseline);
+        Signatures shown = shown(Baseline.JAVASCRIPT_API, current, (_, member) -> Manual.lastName(member));
 
-            assertThat(released.members("class PeerLinkClient")).contains("send()");
-            assertThat(released.members("type SendOptions")).contains("ttlMs");
-            assertThat(released.missingFrom(current, Set::contains))
-                    .as("%s", baseline)
-                    .isEmpty();
-        }
+        assertThat(shown.members("class PeerLinkClient")).contains("send()");
+        assertThat(shown.members("type SendOptions")).contains("ttlMs");
+        assertThat(shown.missingFrom(current, Set::contains)).isEmpty();
     }
 
     @Test
     void theMcpServerKeepsItsToolsAndArguments() throws IOException {
         Signatures current = ScriptedApis.mcpTools(Distribution.home());
-        for (Path baseline : Baseline.all(Baseline.MCP_TOOLS)) {
-            Signatures released = Signatures.read(baseline);
+        Signatures shown = shown(Baseline.MCP_TOOLS, current, (tool, _) -> tool);
 
-            assertThat(released.members("send")).contains("inputSchema.required = to");
-            assertThat(JsonApi.breakingChanges(released, current))
-                    .as("%s", baseline)
-                    .isEmpty();
-        }
+        assertThat(shown.members("send")).contains("inputSchema.required = to");
+        assertThat(JsonApi.breakingChanges(shown, current)).isEmpty();
     }
 
     @Test
@@ -48,13 +41,19 @@ final class ScriptedApisIT {
                 new ProcessBuilder("python3", "-c", "import sys; sys.exit(sys.version_info < (3, 11))").start();
         Tools.require(version.waitFor() == 0, "python3 is older than 3.11");
         Signatures current = ScriptedApis.python(Distribution.checkout().resolve("client/python"));
+        Signatures shown = shown(Baseline.PYTHON_API, current, ScriptedApisIT::pythonName);
 
-        for (Path baseline : Baseline.all(Baseline.PYTHON_API)) {
-            Signatures released = Signatures.read(baseline);
-            assertThat(released.members("Client.send")).contains("parameters[to].required = true");
-            assertThat(JsonApi.breakingChanges(released, current))
-                    .as("%s", baseline)
-                    .isEmpty();
-        }
+        assertThat(shown.members("Client.send")).contains("parameters[to].required = true");
+        assertThat(JsonApi.breakingChanges(shown, current)).isEmpty();
+    }
+
+    /** A function keeps all its parameters, because callers can pass them by position. */
+    private static String pythonName(String type, String member) {
+        return Manual.lastName(type.contains(".") ? type.replace(".__init__", "") : member);
+    }
+
+    private static Signatures shown(String file, Signatures current, BinaryOperator<String> nameOf) throws IOException {
+        Path baseline = Baseline.last(file);
+        return Manual.beside(baseline).shownPart(Signatures.read(baseline), current, nameOf);
     }
 }

@@ -59,8 +59,8 @@ final class Signatures {
         return file.toString().endsWith(".gz");
     }
 
-    void add(String type, String member) {
-        types.computeIfAbsent(type, absent -> new TreeSet<>()).add(member);
+    void add(String type, String... members) {
+        types.computeIfAbsent(type, _ -> new TreeSet<>()).addAll(List.of(members));
     }
 
     Set<String> types() {

@@ -22,8 +22,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("parallel")
 @Tag("long")
 final class HelmUpgradeIT {
-    /** The oldest chart, which has no listeners. */
-    private static final String RELEASED = chartOf("0.3.0");
+    private static final String RELEASED = Distribution.checkout()
+            .resolve("tests-integration/src/test/baseline/0.8.0/helm-chart.tgz")
+            .toString();
 
     private static final String SET = "chat-peerlink";
     private static final String VOTERS = "peerlink";
@@ -136,38 +137,11 @@ final class HelmUpgradeIT {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void theReleasedChartUpgradesInPlace(boolean serverSide) throws Exception {
-        install(RELEASED, "--server-side=" + serverSide, "--set=backups.existingClaim=nfs");
-        List<String> before = uids();
-        JsonObject claims = api.get("persistentvolumeclaims");
-        assertThat(upgrade("--set=listeners=2").assertStatus(1).errors()).contains("before you add listeners");
-
-        upgrade().assertStatus(0);
-        awaitRollout();
-
-        assertThat(uids()).hasSize(3).doesNotContainAnyElementsOf(before);
-        assertThat(api.get("persistentvolumeclaims").get("items")).isEqualTo(claims.get("items"));
-        assertThat(api.pod(SET + "-0")
-                        .spec()
-                        .get("terminationGracePeriodSeconds")
-                        .getAsInt())
-                .isEqualTo(65);
-
-        upgrade("--set=listeners=2").assertStatus(0);
-        awaitRollout();
-
-        assertThat(uids()).hasSize(5);
-        assertThat(Pod.objects(api.get("configmaps"), "items")).isEmpty();
-        assertThat(kubelet.fewestReady(VOTERS)).isEqualTo(2);
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = "0.4.0")
-    void aReleasedChartWithListenersUpgradesInPlace(String release) throws Exception {
-        install(chartOf(release), "--set=listeners=2");
+        install(RELEASED, "--server-side=" + serverSide, "--set=listeners=2", "--set=backups.existingClaim=nfs");
         List<String> before = uids();
         JsonObject claims = api.get("persistentvolumeclaims");
 
-        upgrade().assertStatus(0);
+        upgrade("--set=image.tag=next").assertStatus(0);
         awaitRollout();
 
         assertThat(uids()).hasSize(5).doesNotContainAnyElementsOf(before);
@@ -216,12 +190,6 @@ final class HelmUpgradeIT {
         awaitRollout();
 
         assertThat(uids()).isEqualTo(before);
-    }
-
-    private static String chartOf(String release) {
-        return Distribution.checkout()
-                .resolve("tests-integration/src/test/baseline/" + release + "/helm-chart.tgz")
-                .toString();
     }
 
     private void install(String chart, String... options) throws Exception {
