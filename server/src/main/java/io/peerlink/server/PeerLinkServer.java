@@ -29,7 +29,6 @@ import io.peerlink.server.edge.limits.ClientLimits;
 import io.peerlink.server.edge.limits.FreeSpace;
 import io.peerlink.server.edge.relay.RelayApi;
 import io.peerlink.server.edge.relay.RelayEndpoint;
-import io.peerlink.server.edge.relay.session.SessionRelay;
 import io.peerlink.server.edge.session.ClusterSessions;
 import io.peerlink.server.edge.session.EdgeContext;
 import io.peerlink.server.edge.session.LeaderGate;
@@ -163,12 +162,7 @@ public final class PeerLinkServer implements AutoCloseable {
 
     /** The components that serve clients. */
     private record Edge(
-            EdgeContext context,
-            AdapterContext adapters,
-            RelayApi relay,
-            SessionRelay api,
-            ServingDuties clients,
-            EdgeServer grpc) {}
+            EdgeContext context, AdapterContext adapters, RelayApi relay, ServingDuties clients, EdgeServer grpc) {}
 
     private PeerLinkServer(ServerConfig config, boolean join, Halt halt, boolean embedded) throws IOException {
         this.halt = halt;
@@ -275,13 +269,13 @@ public final class PeerLinkServer implements AutoCloseable {
                 replication.clock(),
                 tls,
                 operators));
-        duties.assume(leaderDuties(tasks, edge, replication.realClock()));
+        duties.assume(leaderDuties(duties, tasks, edge, replication.realClock()));
 
         startReplication(replication);
         tasks.retentions().poll();
         openClientPorts(config, edge, meters);
         http.ifPresent(opened -> part("http pages", opened.serve(readiness, meters::scrape)));
-        // Closes before the adapters, so that relayed sessions get GoingAway.
+        // Closes before the adapters, so that the clients of relayed calls get an answer.
         part("relay", edge.relay());
         scheduleClientChecks(threads.timer(), edge, readiness, replication);
         scheduleClusterChecks(config, threads, duties, tasks);
@@ -318,7 +312,7 @@ public final class PeerLinkServer implements AutoCloseable {
                 raft::members,
                 raft.dialer(),
                 part("links", new LinkThread()));
-        ClusterLog log = new ClusterLog(config, raft, leaderLog, format, links, clock, random);
+        ClusterLog log = new ClusterLog(config, raft, leaderLog, links, clock, random);
         CommandBatcher batcher = part("submit", new CommandBatcher(log, config.raft(), clock));
         part("proposals", log);
         // The leader's own commands end with its term, so they are neither forwarded nor resent.
@@ -390,24 +384,23 @@ public final class PeerLinkServer implements AutoCloseable {
         LocalApi local = new LocalApi(context, access);
         AdapterContext adapters = AdapterContext.of(context);
         RelayApi relay = new RelayApi(context, local, raft, raft.dialer(), meters.relay());
-        SessionRelay api = new SessionRelay(relay);
-        RelayEndpoint endpoint = part("relay endpoint", new RelayEndpoint(adapters, leadership, local, api));
+        RelayEndpoint endpoint =
+                part("relay endpoint", new RelayEndpoint(context.config().clusterId(), leadership, local));
         ServingDuties clients =
                 new ServingDuties(context, replication.log(), local, replication.realClock()::isTrusted);
         raft.listen(clients);
         raft.tunnelService().accept(tunnel -> replication.log().links().accept(tunnel, endpoint::accept));
-        return new Edge(
-                context, adapters, relay, api, clients, part("edge", new EdgeServer(adapters, api, relay, tls)));
+        return new Edge(context, adapters, relay, clients, part("edge", new EdgeServer(adapters, relay, relay, tls)));
     }
 
-    private LeaderDuties.Duties leaderDuties(LeaderTasks tasks, Edge edge, AgreedClock clock) {
+    private LeaderDuties.Duties leaderDuties(LeaderDuties duties, LeaderTasks tasks, Edge edge, AgreedClock clock) {
         return new LeaderDuties.Duties(
                 leadership,
                 tasks.webhooks()::onApplied,
                 tasks.agreement()::onCompared,
                 List.of(
                         tasks.retentions()::setLeading,
-                        edge.clients()::setLeading,
+                        _ -> edge.clients().onLeadershipChanged(),
                         tasks.ticker()::setLeading,
                         tasks.sweeper()::setLeading,
                         tasks.agreement()::setLeading,
@@ -415,7 +408,7 @@ public final class PeerLinkServer implements AutoCloseable {
                         tasks.raiser()::setLeading,
                         tasks.purges()::setLeading,
                         tasks.webhooks()::setLeading),
-                () -> servingTerm(clock));
+                () -> servingTerm(clock, tasks.raiser(), duties));
     }
 
     private void startReplication(Replication replication) throws IOException {
@@ -434,7 +427,7 @@ public final class PeerLinkServer implements AutoCloseable {
         edge.context().work().execute(Signatures::warmUp);
         if (config.web().port() > 0) {
             portClosers.add(
-                    part("web", WebServer.start(edge.adapters(), edge.api(), tls, meters.web()))::stopAccepting);
+                    part("web", WebServer.start(edge.adapters(), edge.relay(), tls, meters.web()))::stopAccepting);
         }
     }
 
@@ -442,7 +435,6 @@ public final class PeerLinkServer implements AutoCloseable {
             ScheduledExecutorService timer, Edge edge, Readiness readiness, Replication replication) {
         ClusterClock clock = replication.clock();
         EdgeContext context = edge.context();
-        Periodic.startNow(timer, SessionRelay.CHECK_MS, edge.api()::check);
         Periodic.startNow(timer, CLOCK_MS, replication.realClock()::poll);
         Periodic.startNow(timer, CHECK_MS, clock::logGap);
         Periodic.startNow(timer, CHECK_MS, context.freeSpace()::refresh);
@@ -492,10 +484,15 @@ public final class PeerLinkServer implements AutoCloseable {
         Periodic.startNow(timer, RELOAD_MS, operators::reload);
     }
 
-    /** Returns the serving term only once the clock is trusted, because a leader with a wrong clock would expire messages early. */
-    private OptionalLong servingTerm(AgreedClock clock) {
+    /**
+     * Returns the serving term only once the clock is trusted, because a leader with a wrong clock would expire messages early. The cluster
+     * must then have a format in which this version serves.
+     */
+    private OptionalLong servingTerm(AgreedClock clock, FormatRaiser raiser, LeaderDuties duties) {
         OptionalLong term = raft.servingTerm();
-        return term.isPresent() && clock.isTrusted() ? term : OptionalLong.empty();
+        return term.isPresent() && clock.isTrusted() && raiser.ensureServable(duties::check)
+                ? term
+                : OptionalLong.empty();
     }
 
     private OptionalLong epoch() {
@@ -607,7 +604,8 @@ public final class PeerLinkServer implements AutoCloseable {
     }
 
     private void verifyWithOthers() {
-        identityVerifier.verifyWithOthers(raft.status(), epoch(), leadership.isServing(), this::haltRefused);
+        identityVerifier.verifyWithOthers(
+                raft.status(), epoch(), raft.appliedFormat(), leadership.isServing(), this::haltRefused);
     }
 
     private void haltRefused(StartRefusedException refusal) {

@@ -83,8 +83,7 @@ public final class RouterLogging extends ContextAwareBase implements Configurato
             if (level == null) {
                 own.warn("{}: invalid level for logger {}: {}", file, name, levels.getProperty(name));
             } else {
-                // Files from version 0.5.0 name the client port's loggers with this prefix.
-                wanted.put(name.replace("io.grpc.netty.shaded.", ""), level);
+                wanted.put(name, level);
             }
         }
         // Apply the levels last, because they could suppress the warnings above.

@@ -73,15 +73,9 @@ public final class ServingDuties implements ApplyObserver {
         thread.every(SessionDrain.STEP_MS, this::check);
     }
 
-    /** Reacts to a change of this router's leadership. Before log format 15, the sessions end with it. */
-    public void setLeading(boolean leads) {
-        if (gate.allRoutersServe()) {
-            thread.execute(this::refresh);
-        } else if (leads) {
-            edge.signals().forgetLastSeen();
-        } else {
-            edge.sessions().goAway("no longer the leader", gate.otherLeaderAddress());
-        }
+    /** Call it when this router gains or loses the leadership. */
+    public void onLeadershipChanged() {
+        thread.execute(this::refresh);
     }
 
     /** Refuses new sessions and starts to end the others. The future completes when they have ended. */
@@ -99,9 +93,11 @@ public final class ServingDuties implements ApplyObserver {
 
     private void check() {
         signals.flush();
-        if (edge.format().allRoutersServe()) {
+        if (edge.format().isServable()) {
             refresh();
             log.check();
+        } else {
+            log.failReads();
         }
         // A leader without a majority steps down. Any other leader is merely slow, and its clients would gain nothing
         // by leaving.
@@ -146,7 +142,7 @@ public final class ServingDuties implements ApplyObserver {
     }
 
     private void refresh() {
-        if (!edge.format().allRoutersServe()) {
+        if (!edge.format().isServable()) {
             return;
         }
         boolean served = gate.isServing();
@@ -191,17 +187,12 @@ public final class ServingDuties implements ApplyObserver {
         edge.signals().onApplied(result.effects());
         notifySessions(() -> remote.onApplied(result.outcomes()));
         log.onApplied(result);
-        if (!gate.allRoutersServe() && result.outcomes().stream().anyMatch(Outcome.FormatRaised.class::isInstance)) {
-            thread.execute(this::check);
-        }
     }
 
     @Override
     public void onInstalling() {
         log.onInstalling();
-        if (gate.allRoutersServe()) {
-            gate.setReplica(false, Optional.empty());
-        }
+        gate.setReplica(false, Optional.empty());
         notifySessions(edge.sessions()::endForCheckpoint);
     }
 

@@ -7,11 +7,11 @@ import io.peerlink.log.v1.OperatorCommand;
 /**
  * The log and table formats that this version supports.
  *
- * <p>The <i>cluster format</i> is the log format that the leader writes. It starts at {@link #BASELINE} and rises only when every member
- * supports the next one. The table format follows from it, so a router writes nothing that an older member cannot read.
+ * <p>The <i>cluster format</i> is the log format that the leader writes. A leader raises it to {@link #OLDEST_WRITTEN} at once, and further only when
+ * every member supports the next one. The table format follows from it, so a router writes nothing that an older member cannot read.
  */
 public final class Formats {
-    /** The first released log format. A router that reports no format supports this one. */
+    /** The first released log format, which is also the format of an empty state. */
     public static final int BASELINE = 10;
 
     /** Adds the expiry of deliveries by their recipient, and keeps confirmed inbox entries for a peer's slower sessions. */
@@ -47,6 +47,9 @@ public final class Formats {
     /** The format of version 0.9. It adds guests, daily limits, secrets for names, any number of followers, and the index of groups by size. */
     public static final int VERSION_0_9 = 20;
 
+    /** The lowest log format that this version writes and serves clients in. Every router of its cluster must support it. */
+    public static final int OLDEST_WRITTEN = VERSION_0_8;
+
     /** The highest log format that this version reads and writes. */
     public static final int NEWEST = VERSION_0_9;
 
@@ -79,36 +82,24 @@ public final class Formats {
                 entry + ", but the newest supported format is " + NEWEST + "; upgrade this router");
     }
 
-    /** Returns the log format that introduced this kind of command. A router of an older format halts on it. */
+    /** Returns the cluster format that the leader needs to write this command. A router of an older format halts on it. */
     public static int of(Command command) {
         return switch (command.getKindCase()) {
             case REGISTER_PEER, OPEN_SESSION, CLOSE_SESSION, SESSION_REQUESTS, ADVANCE_CURSOR, TICK, COMPARE_STATE ->
-                BASELINE;
-            case ROTATE_KEY, CREATE_INVITE, REVOKE_INVITE, LOCK_PEER, KIND_NOT_SET -> BASELINE;
+                OLDEST_WRITTEN;
+            case ROTATE_KEY, CREATE_INVITE, REVOKE_INVITE, LOCK_PEER, CREATE_TOKEN, REVOKE_TOKEN, PEER_REQUEST ->
+                OLDEST_WRITTEN;
+            case QUEUE_COMMAND, FREE_NAME, ASSIGN_PEER, TRIM, WITHDRAW, CANCEL_SCHEDULE, ERASE_PEER, COMPLETE_PURGE ->
+                OLDEST_WRITTEN;
+            case PADDING, GRANT_BACK_END, WEBHOOK_COMMAND, WEBHOOK_PROGRESS, PROPOSAL, RECORD_RETENTIONS ->
+                OLDEST_WRITTEN;
+            case CHAT_COMMAND, KIND_NOT_SET -> OLDEST_WRITTEN;
             // The entry that carries this command has the new format.
-            case RAISE_FORMAT -> BASELINE;
-            case CREATE_TOKEN, PEER_REQUEST -> TOKENS_AND_HEADERS;
-            case REVOKE_TOKEN -> command.getRevokeToken().getCompromised() ? VERSION_0_4 : TOKENS_AND_HEADERS;
-            case QUEUE_COMMAND ->
-                switch (command.getQueueCommand().getKindCase()) {
-                    case LEASE, EXTEND, SETTLE, CHANGE_DEAD, KIND_NOT_SET -> QUEUES_AND_CHAT;
-                    case UPDATE, PURGE_WAITING -> APPLICATIONS;
-                    case PURGE_SCHEDULED -> VERSION_0_4;
-                };
-            case FREE_NAME, ASSIGN_PEER, TRIM, WITHDRAW, CANCEL_SCHEDULE, ERASE_PEER, COMPLETE_PURGE -> APPLICATIONS;
-            case PADDING, GRANT_BACK_END, WEBHOOK_COMMAND, WEBHOOK_PROGRESS -> APPLICATIONS;
+            case RAISE_FORMAT -> OLDEST_WRITTEN;
             case BACK_END_COMMAND -> of(command.getBackEndCommand());
             case OPERATOR_COMMAND -> of(command.getOperatorCommand());
-            case PROPOSAL -> VERSION_0_4;
-            case RECORD_RETENTIONS -> VERSION_0_8;
             case SIGN_IN_COMMAND ->
-                command.getSignInCommand().getSignIn().getInvitation().isEmpty() ? VERSION_0_8 : VERSION_0_9;
-            case CHAT_COMMAND ->
-                switch (command.getChatCommand().getKindCase()) {
-                    case FOLLOW -> VERSION_0_8;
-                    case CLEAR_REACTION -> VERSION_0_5;
-                    case EDIT, REACT, MUTE_UNTIL_MS, POLLED, KIND_NOT_SET -> VERSION_0_4;
-                };
+                command.getSignInCommand().getSignIn().getInvitation().isEmpty() ? OLDEST_WRITTEN : VERSION_0_9;
         };
     }
 

@@ -43,6 +43,8 @@ import org.slf4j.LoggerFactory;
  * leader can stop it. A listener stops no running router. Routers of another cluster are ignored.
  *
  * <p>A router that does not serve repeats the check, because the voters may have been restored without it.
+ *
+ * <p>The same calls find a router that is too old for a rolling upgrade. This router stops before it writes an entry that would halt that one.
  */
 public final class RouterIdentityVerifier {
     private static final Logger LOGGER = LoggerFactory.getLogger(RouterIdentityVerifier.class);
@@ -78,6 +80,9 @@ public final class RouterIdentityVerifier {
             IntroduceResponse response =
                     answer.exceptionally(unreachable -> null).join();
             if (response != null && isOfThisCluster(response)) {
+                if (isOutdated(response)) {
+                    throw outdated(response);
+                }
                 refusal(data.owner(), response).ifPresent(refusal -> {
                     throw response.getSelf().getListener() ? refusedByListener(response.getSelf(), refusal) : refusal;
                 });
@@ -127,10 +132,15 @@ public final class RouterIdentityVerifier {
      * Sends this router's identity to the routers that have not been verified since startup, or to all if it does not serve. Does not block.
      *
      * @param epoch the epoch of this router's state, if it is known
+     * @param clusterFormat the format of that state
      * @param refused called if this router must stop
      */
     public void verifyWithOthers(
-            RouterStatus now, OptionalLong epoch, boolean serving, Consumer<StartRefusedException> refused) {
+            RouterStatus now,
+            OptionalLong epoch,
+            int clusterFormat,
+            boolean serving,
+            Consumer<StartRefusedException> refused) {
         if (!isRemoved(now)) {
             removedPolls.set(0);
         } else if (removedPolls.incrementAndGet() >= REMOVED_POLLS) {
@@ -144,17 +154,40 @@ public final class RouterIdentityVerifier {
         for (String address : addresses(config.routers(), now.members())) {
             if (!serving || !isVerified(address, now)) {
                 client.introduce(address, self(config, data.owner())).whenComplete((response, unreachable) -> {
-                    if (response != null) {
-                        onResponse(address, response, now, epoch, voters).ifPresent(refused);
-                    } else {
+                    if (response == null) {
                         onFailure(address, unreachable);
+                    } else if (isOutdated(response) && isOfThisCluster(response)) {
+                        onOutdated(address, response, clusterFormat).ifPresent(refused);
+                    } else {
+                        onResponse(address, response, now, epoch, voters).ifPresent(refused);
                     }
                 });
             }
         }
     }
 
-    /** Requests the other voters' clocks, in epoch ms. A future fails if its member does not report one. Does not block. */
+    /** Returns the reason to stop, unless the cluster has been upgraded without the outdated router. */
+    Optional<StartRefusedException> onOutdated(String address, IntroduceResponse response, int clusterFormat) {
+        StartRefusedException refusal = outdated(response);
+        if (clusterFormat < Formats.OLDEST_WRITTEN) {
+            return Optional.of(refusal);
+        }
+        logOnce(address, refusal.getMessage() + "; stop it, install this version, and start it");
+        return Optional.empty();
+    }
+
+    private static boolean isOutdated(IntroduceResponse response) {
+        return response.getSupportedFormat() < Formats.OLDEST_WRITTEN;
+    }
+
+    private static StartRefusedException outdated(IntroduceResponse response) {
+        return new StartRefusedException(
+                response.getSelf().getRouterId()
+                        + " runs a version older than 0.8.0, which cannot share a cluster with this one",
+                "upgrade offline: stop all routers, install this version on each, and start them");
+    }
+
+    /** Requests the other voters' clocks, in epoch ms. A future fails if its member does not answer. Does not block. */
     public List<CompletableFuture<Long>> clocks(RouterStatus now, HistoryCheck history) {
         if (!isMember(now)) {
             // This router is waiting to be added. An empty list would mean a single-router cluster, which trusts its
@@ -163,7 +196,7 @@ public final class RouterIdentityVerifier {
         }
         return now.voters().stream()
                 .filter(member -> !member.id().equals(config.routerId()))
-                .map(member -> introduceTo(member, history).thenApply(response -> clock(member, response)))
+                .map(member -> introduceTo(member, history).thenApply(IntroduceResponse::getClockMs))
                 .toList();
     }
 
@@ -173,20 +206,17 @@ public final class RouterIdentityVerifier {
                 .filter(member -> !member.id().equals(config.routerId()))
                 .collect(Collectors.toMap(
                         Member::id,
-                        member -> introduceTo(member, history).thenApply(RouterIdentityVerifier::supportedFormat)));
+                        member -> introduceTo(member, history).thenApply(IntroduceResponse::getSupportedFormat)));
     }
 
-    public static int supportedFormat(IntroduceResponse response) {
-        return Math.max(Formats.BASELINE, response.getSupportedFormat());
-    }
-
-    /** Calls a member, and fails if a different router responds at its address. */
+    /** Calls a member, and fails if a different or an outdated router responds at its address. */
     private CompletableFuture<IntroduceResponse> introduceTo(Member member, HistoryCheck history) {
         return client.introduce(member.clientAddress(), self(config, data.owner()))
                 .thenApply(response -> {
                     RouterIdentity other = response.getSelf();
-                    if (!other.getClusterId().equals(config.clusterId())
-                            || !raftId(other).equals(member.raftId())
+                    if (isOutdated(response)
+                            || !other.getClusterId().equals(config.clusterId())
+                            || !other.getRaftId().equals(member.raftId())
                             || !history.accepts(stamp(response), member.clientAddress())) {
                         throw new IllegalStateException("another router answers at " + member.clientAddress());
                     }
@@ -196,18 +226,11 @@ public final class RouterIdentityVerifier {
 
     private static HistoryStamp stamp(IntroduceResponse response) {
         HistoryStamp.Builder stamp = HistoryStamp.newBuilder()
-                .setRaftId(raftId(response.getSelf()))
+                .setRaftId(response.getSelf().getRaftId())
                 .setDirectoryId(response.getSelf().getIncarnation())
                 .setOrigin(response.getSelf().getOrigin())
                 .setRecipientDirectoryId(response.getKnownIncarnation());
         return (response.hasEpoch() ? stamp.setEpoch(response.getEpoch()) : stamp).build();
-    }
-
-    private static long clock(Member member, IntroduceResponse response) {
-        if (response.getClockMs() == 0) {
-            throw new IllegalStateException(member.id() + " runs a version that does not report its clock");
-        }
-        return response.getClockMs();
     }
 
     /**
@@ -290,7 +313,7 @@ public final class RouterIdentityVerifier {
             return votes.refused(address, refusal.get(), others, leader || !(knowsMajority() || predatesRestore));
         }
         votes.withdraw(address);
-        if (!data.recordDirectoryId(raftId(other), other.getIncarnation())) {
+        if (!data.recordDirectoryId(other.getRaftId(), other.getIncarnation())) {
             logOnce(address, other.getRouterId() + " restarted without its data and must not participate");
         } else if (response.getKnownIncarnation().equals(data.owner().directoryId())) {
             verified.add(address);
@@ -307,7 +330,7 @@ public final class RouterIdentityVerifier {
         if (epoch.isEmpty()
                 || !response.hasEpoch()
                 || response.getEpoch() == epoch.getAsLong()
-                || data.directoryIdOf(raftId(other)).equals(Optional.of(other.getIncarnation()))) {
+                || data.directoryIdOf(other.getRaftId()).equals(Optional.of(other.getIncarnation()))) {
             return Optional.empty();
         }
         return Optional.of(new StartRefusedException(
@@ -424,11 +447,6 @@ public final class RouterIdentityVerifier {
                     "restore all routers from the same backup, or restore one and let the others join it"));
         }
         return Optional.empty();
-    }
-
-    /** Returns another router's Raft id. Older versions do not report one. */
-    public static String raftId(RouterIdentity router) {
-        return router.getRaftId().isEmpty() ? router.getRouterId() : router.getRaftId();
     }
 
     /** Builds the identity that this router presents to other routers. */

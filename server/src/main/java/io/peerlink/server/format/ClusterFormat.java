@@ -25,7 +25,7 @@ public final class ClusterFormat {
         this.applied = applied;
     }
 
-    /** Returns the format that the leader writes. It never decreases. */
+    /** Returns the cluster format in this router's state. It never decreases. */
     public int inForce() {
         if (newest) {
             return Formats.NEWEST;
@@ -37,9 +37,9 @@ public final class ClusterFormat {
         return format;
     }
 
-    /** Returns true if every router serves clients. In an older format, only the leader does. */
-    public boolean allRoutersServe() {
-        return inForce() >= Formats.VERSION_0_4;
+    /** Returns true if the cluster has a format in which this version serves clients. */
+    public boolean isServable() {
+        return inForce() >= Formats.OLDEST_WRITTEN;
     }
 
     /** Returns the members that were old or did not answer when this leader last polled them. */

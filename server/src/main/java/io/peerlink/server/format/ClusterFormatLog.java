@@ -18,7 +18,7 @@ public final class ClusterFormatLog implements CommandLog {
 
     @Override
     public CompletableFuture<AppendResult> append(Batch batch) {
-        int written = format.inForce();
+        int written = Math.max(Formats.OLDEST_WRITTEN, format.inForce());
         if (written == batch.getFormat()) {
             return log.append(batch);
         }
@@ -31,6 +31,6 @@ public final class ClusterFormatLog implements CommandLog {
     @Override
     public boolean accepts(Command command) {
         int needed = Formats.of(command);
-        return needed == Formats.BASELINE || needed <= format.inForce();
+        return needed <= Formats.OLDEST_WRITTEN || needed <= format.inForce();
     }
 }

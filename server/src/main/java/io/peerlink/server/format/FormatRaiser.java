@@ -2,6 +2,7 @@ package io.peerlink.server.format;
 
 import io.peerlink.log.v1.Command;
 import io.peerlink.log.v1.RaiseFormat;
+import io.peerlink.server.raft.LogUnavailableException;
 import io.peerlink.server.submit.CommandBatcher;
 import io.peerlink.server.submit.OutcomeCallback;
 import io.peerlink.statemachine.Formats;
@@ -18,14 +19,12 @@ import org.slf4j.LoggerFactory;
 /**
  * Raises the cluster format on the leader.
  *
- * <p>While the cluster format is below the newest one, the leader polls the other members. It proposes the raise when all of them report
- * the newest format in the same poll. Earlier answers do not count, because an operator may have downgraded a router since. Thread-safe.
+ * <p>A leader first raises it to {@link Formats#OLDEST_WRITTEN}, which every member must support. While it is below the newest format, the
+ * leader then polls the other members. It proposes the raise when all of them report the newest format in the same poll. Earlier answers do
+ * not count, because an operator may have downgraded a router since. Thread-safe.
  */
 public final class FormatRaiser {
     private static final Logger LOGGER = LoggerFactory.getLogger(FormatRaiser.class);
-    private static final Command RAISE = Command.newBuilder()
-            .setRaiseFormat(RaiseFormat.newBuilder().setFormat(Formats.NEWEST))
-            .build();
 
     private final ClusterFormat format;
     private final CommandBatcher batcher;
@@ -43,6 +42,24 @@ public final class FormatRaiser {
         this.format = format;
         this.batcher = batcher;
         this.supportedFormats = supportedFormats;
+    }
+
+    /**
+     * Returns true if the cluster has a format in which this version serves. Otherwise it proposes one, and runs {@code onRaised} once that
+     * is in force. Call it only on the leader.
+     */
+    public boolean ensureServable(Runnable onRaised) {
+        try {
+            if (format.isServable()) {
+                return true;
+            }
+        } catch (LogUnavailableException stopping) {
+            return false;
+        }
+        if (inFlight.compareAndSet(false, true)) {
+            raise(Formats.OLDEST_WRITTEN, onRaised);
+        }
+        return false;
     }
 
     /** Enables or disables polling. A new leader polls at once. */
@@ -85,22 +102,28 @@ public final class FormatRaiser {
                     pending);
         }
         if (leading && format.polled(membership, pending)) {
-            batcher.submit(CommandBatcher.ROUTER, RAISE, new RaiseOutcome());
+            raise(Formats.NEWEST, () -> {});
         } else {
             inFlight.set(false);
         }
     }
 
-    private final class RaiseOutcome implements OutcomeCallback {
-        @Override
-        public void onOutcome(Outcome outcome) {
-            LOGGER.info("raised the cluster format to {}", Formats.NEWEST);
-            inFlight.set(false);
-        }
+    private void raise(int target, Runnable onRaised) {
+        Command command = Command.newBuilder()
+                .setRaiseFormat(RaiseFormat.newBuilder().setFormat(target))
+                .build();
+        batcher.submit(CommandBatcher.ROUTER, command, new OutcomeCallback() {
+            @Override
+            public void onOutcome(Outcome outcome) {
+                LOGGER.info("raised the cluster format to {}", target);
+                inFlight.set(false);
+                onRaised.run();
+            }
 
-        @Override
-        public void onUnknown(String reason, Optional<String> leaderAddress) {
-            inFlight.set(false);
-        }
+            @Override
+            public void onUnknown(String reason, Optional<String> leaderAddress) {
+                inFlight.set(false);
+            }
+        });
     }
 }

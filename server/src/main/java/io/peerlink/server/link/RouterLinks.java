@@ -122,7 +122,7 @@ public final class RouterLinks {
         LinkHello hello = hello().orElse(null);
         // A router of another history would take this router's commit index as proof that its own state is current.
         if (hello == null
-                || (first.hasEpoch() && first.getEpoch() != hello.getEpoch())
+                || first.getEpoch() != hello.getEpoch()
                 || !first.getClusterId().equals(hello.getClusterId())
                 || others().stream().noneMatch(member -> member.raftId().equals(first.getRaftId()))) {
             link.close();

@@ -28,7 +28,7 @@ final class PolicyDigest {
         config.access().issuers().stream()
                 .sorted(Comparator.comparing(Issuer::name))
                 .forEach(issuer -> values.addAll(issuer(issuer)));
-        values.addAll(newerSettings(config));
+        values.addAll(optionalSettings(config));
         CRC32C checksum = new CRC32C();
         values.forEach(value -> checksum.update((value + "\0").getBytes(StandardCharsets.UTF_8)));
         return checksum.getValue();
@@ -73,8 +73,8 @@ final class PolicyDigest {
                 issuer.confined());
     }
 
-    /** The settings that release 0.4.0 lacks count only if they are set, so that a rolling upgrade raises no alert. */
-    private static List<Object> newerSettings(ServerConfig config) {
+    /** These count only if they are set. The digest must equal that of the last release, or a rolling upgrade would raise an alert. */
+    private static List<Object> optionalSettings(ServerConfig config) {
         List<Object> values = new ArrayList<>();
         if (config.limits().managedGroupsPerPeer() != MANAGED_GROUPS_DEFAULT) {
             values.add(config.limits().managedGroupsPerPeer());

@@ -1,31 +1,20 @@
 package io.peerlink.server.metrics;
 
 import io.micrometer.core.instrument.Counter;
-import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.peerlink.server.edge.relay.RelayObserver;
 import java.util.EnumMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.atomic.AtomicInteger;
 
-/** The sessions, calls and bytes that this router relays for its clients. */
+/** The calls and bytes that this router relays for its clients. */
 final class RelayMeters implements RelayObserver {
-    private final AtomicInteger sessions = new AtomicInteger();
-    private final Counter interruptions;
     private final Map<CallResult, Counter> calls = new EnumMap<>(CallResult.class);
     private final Counter sent;
     private final Counter received;
 
     RelayMeters(MeterRegistry registry) {
-        Gauge.builder("peerlink.relay.sessions", sessions, AtomicInteger::get)
-                .description("Sessions that this router is relaying to the leader")
-                .register(registry);
-        this.interruptions = Counter.builder("peerlink.relay.interruptions")
-                .description(
-                        "Relayed sessions that this router ended with GoingAway, usually because it lost the leader")
-                .register(registry);
         for (CallResult result : CallResult.values()) {
             calls.put(
                     result,
@@ -44,19 +33,6 @@ final class RelayMeters implements RelayObserver {
                 .description("Bytes sent to and received from other routers on behalf of this router's clients")
                 .tag("direction", direction)
                 .register(registry);
-    }
-
-    @Override
-    public void sessionOpened() {
-        sessions.incrementAndGet();
-    }
-
-    @Override
-    public void sessionClosed(boolean interrupted) {
-        sessions.decrementAndGet();
-        if (interrupted) {
-            interruptions.increment();
-        }
     }
 
     @Override

@@ -137,16 +137,14 @@ public final class RouterMeters implements AutoCloseable {
     }
 
     public void watch(LeaderGate gate, LongSupplier proposalWaitNanos) {
-        gauge("peerlink.serving", "1 if this router accepts clients", () -> acceptsClients(gate) ? 1 : 0);
+        gauge(
+                "peerlink.serving",
+                "1 if this router accepts clients",
+                () -> gate.isServing() && !gate.isStopping() ? 1 : 0);
         gauge(
                 "peerlink.proposal.oldest.seconds",
                 "Age of this router's oldest batch of commands that is not applied yet; 0 if none waits",
                 () -> proposalWaitNanos.getAsLong() / 1e9);
-    }
-
-    private static boolean acceptsClients(LeaderGate gate) {
-        boolean relays = !gate.allRoutersServe() && gate.otherLeaderAddress().isPresent();
-        return !gate.isStopping() && (gate.isServing() || relays);
     }
 
     public void watch(UnsetRetentions unset) {

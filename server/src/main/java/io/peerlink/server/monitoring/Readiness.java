@@ -5,7 +5,6 @@ import io.peerlink.server.edge.session.LeaderGate;
 import io.peerlink.server.raft.LogUnavailableException;
 import io.peerlink.server.raft.RouterStatus;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -66,10 +65,7 @@ public final class Readiness {
     public Report check() {
         try {
             RouterStatus now = status.get();
-            return report(
-                    gate.isLeading(),
-                    Stream.concat(Stream.of(leader(now), caughtUp(now)), clients().stream())
-                            .toList());
+            return report(gate.isLeading(), List.of(leader(now), caughtUp(now), clients()));
         } catch (LogUnavailableException e) {
             return report(false, List.of(new Check("log", false, String.valueOf(e.getMessage()))));
         }
@@ -80,20 +76,19 @@ public final class Readiness {
         return new Report(routerId, required.stream().allMatch(Check::ok), isServing, all);
     }
 
-    private Optional<Check> clients() {
+    private Check clients() {
         if (gate.isStopping()) {
-            return Optional.of(new Check(CLIENTS, false, "the router is shutting down"));
+            return new Check(CLIENTS, false, "the router is shutting down");
         }
         if (gate.isLeading() && !reachesMajority.getAsBoolean()) {
             // A follower that is receiving a checkpoint keeps the leader in office, but confirms nothing.
-            return Optional.of(new Check(CLIENTS, false, "no majority has confirmed that this router leads"));
+            return new Check(CLIENTS, false, "no majority has confirmed that this router leads");
         }
         boolean serving = gate.isServing();
-        return Optional.of(new Check(
-                        CLIENTS,
-                        serving,
-                        serving ? "the router serves clients" : "no leader has confirmed that this router is current"))
-                .filter(_ -> gate.allRoutersServe());
+        return new Check(
+                CLIENTS,
+                serving,
+                serving ? "the router serves clients" : "no leader has confirmed that this router is current");
     }
 
     private Check leader(RouterStatus now) {

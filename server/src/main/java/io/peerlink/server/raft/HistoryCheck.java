@@ -6,7 +6,6 @@ import io.peerlink.server.config.ServerConfig;
 import io.peerlink.server.identity.DataDirectory;
 import io.peerlink.server.identity.DataDirectory.Owner;
 import io.peerlink.server.identity.RaftIds;
-import io.peerlink.statemachine.Formats;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -73,8 +72,7 @@ public final class HistoryCheck {
 
     private Optional<String> difference(HistoryStamp other) {
         if (other.getDirectoryId().isEmpty()) {
-            return when(
-                    applied.get().clusterFormat() >= Formats.VERSION_0_7, "it runs an older version than any member");
+            return Optional.of("it sends no stamp, so it runs a version older than 0.8.0");
         }
         OptionalLong epoch = epoch();
         if (other.hasEpoch() && epoch.equals(OptionalLong.of(other.getEpoch()))) {

@@ -7,7 +7,6 @@ import io.peerlink.log.v1.Command;
 import io.peerlink.log.v1.Proposal;
 import io.peerlink.relay.v1.LinkMessage;
 import io.peerlink.server.config.ServerConfig;
-import io.peerlink.server.format.ClusterFormat;
 import io.peerlink.server.link.LinkHandler;
 import io.peerlink.server.link.LinkThread;
 import io.peerlink.server.link.RouterLinks;
@@ -34,7 +33,7 @@ import java.util.random.RandomGenerator;
 
 /**
  * The log and the linearizable reads of this router's clients, whichever router leads. It routes proposals and read barriers to the leader,
- * and serves those of other routers while it leads. Until all routers serve, it uses the local Raft node alone. Thread-safe.
+ * and serves those of other routers while it leads. Thread-safe.
  */
 public final class ClusterLog implements CommandLog, LinearizableReads, LinkHandler, ApplyObserver, AutoCloseable {
     private static final long RESEND_NANOS = TimeUnit.MILLISECONDS.toNanos(400);
@@ -46,7 +45,6 @@ public final class ClusterLog implements CommandLog, LinearizableReads, LinkHand
     private final long staleNanos;
     private final LocalReplica replica;
     private final CommandLog leaderLog;
-    private final ClusterFormat format;
     private final RouterLinks links;
     private final LinkThread thread;
     private final RouterStatuses statuses;
@@ -67,7 +65,6 @@ public final class ClusterLog implements CommandLog, LinearizableReads, LinkHand
             ServerConfig config,
             LocalReplica replica,
             CommandLog leaderLog,
-            ClusterFormat format,
             RouterLinks links,
             InstantSource clock,
             RandomGenerator random) {
@@ -76,7 +73,6 @@ public final class ClusterLog implements CommandLog, LinearizableReads, LinkHand
         this.staleNanos = config.raft().staleAfter().toNanos();
         this.replica = replica;
         this.leaderLog = leaderLog;
-        this.format = format;
         this.links = links;
         this.thread = links.thread();
         this.statuses = new RouterStatuses(self, links, replica::expedite, this::onLeaderChanged);
@@ -169,9 +165,6 @@ public final class ClusterLog implements CommandLog, LinearizableReads, LinkHand
 
     @Override
     public CompletableFuture<AppendResult> append(Batch batch) {
-        if (!format.allRoutersServe()) {
-            return leaderLog.append(batch);
-        }
         used();
         CompletableFuture<AppendResult> result = proposals.propose(batch.getCommandsList());
         intake.flush();
@@ -190,9 +183,6 @@ public final class ClusterLog implements CommandLog, LinearizableReads, LinkHand
 
     @Override
     public CompletableFuture<Void> awaitReadIndex() {
-        if (!format.allRoutersServe()) {
-            return replica.awaitReadIndex();
-        }
         used();
         return barrier.await();
     }
@@ -262,7 +252,7 @@ public final class ClusterLog implements CommandLog, LinearizableReads, LinkHand
         intake.flush();
     }
 
-    /** Maintains the links and runs the timeouts. Call it about ten times per second on the link thread, once all routers serve. */
+    /** Maintains the links and runs the timeouts. Call it about ten times per second on the link thread. */
     public void check() {
         long stalledNanos = proposals.stalledNanos();
         // A leader without a majority steps down. Any other leader is merely slow, and its clients would gain nothing

@@ -77,8 +77,6 @@ public final class IssuerRulesLog implements CommandLog {
             });
         }
         return log.append(
-                rules.isEmpty() || batch.getFormat() < Formats.VERSION_0_5
-                        ? batch
-                        : batch.toBuilder().addAllIssuers(rules).build());
+                rules.isEmpty() ? batch : batch.toBuilder().addAllIssuers(rules).build());
     }
 }

@@ -14,6 +14,7 @@ import io.peerlink.server.identity.DataDirectory.Owner;
 import io.peerlink.server.identity.StartRefusedException;
 import io.peerlink.server.raft.RouterStatus;
 import io.peerlink.server.raft.Stubs;
+import io.peerlink.statemachine.Formats;
 import java.io.IOException;
 import java.net.UnknownHostException;
 import java.nio.file.Files;
@@ -151,6 +152,16 @@ final class RouterIdentityVerifierTest {
     }
 
     @Test
+    void anOutdatedRouterStopsThisOneOnlyUntilTheClusterIsUpgraded() {
+        IntroduceResponse old = response("n2", "acme", "");
+
+        assertThat(identityVerifier.onOutdated("127.0.0.1:2", old, Formats.VERSION_0_7))
+                .hasValueSatisfying(refusal -> assertThat(refusal.hint()).contains("stop all routers"));
+        assertThat(identityVerifier.onOutdated("127.0.0.1:2", old, Formats.OLDEST_WRITTEN))
+                .isEmpty();
+    }
+
+    @Test
     void firstRejectionStopsWipedRouter() {
         assertThat(onResponse("n2", "acme", "another")).isPresent();
     }
@@ -219,6 +230,7 @@ final class RouterIdentityVerifierTest {
                 .setSelf(RouterIdentity.newBuilder()
                         .setClusterId(cluster)
                         .setRouterId(id)
+                        .setRaftId(id)
                         .setIncarnation("of-" + id)
                         .setOrigin("new")
                         .setListener(id.startsWith("l"))

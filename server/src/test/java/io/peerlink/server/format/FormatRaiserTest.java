@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.peerlink.log.v1.Batch;
 import io.peerlink.log.v1.Command;
-import io.peerlink.log.v1.ErasePeer;
 import io.peerlink.log.v1.Tick;
 import io.peerlink.server.config.ConfigLoader;
 import io.peerlink.server.edge.protocol.CommandFuture;
@@ -34,7 +33,7 @@ final class FormatRaiserTest {
             .addCommands(Command.newBuilder().setTick(Tick.getDefaultInstance()))
             .build();
 
-    private final AtomicInteger applied = new AtomicInteger(Formats.BASELINE);
+    private final AtomicInteger applied = new AtomicInteger(Formats.OLDEST_WRITTEN);
     private final ClusterFormat format = new ClusterFormat(applied::get);
     private final List<Batch> written = new ArrayList<>();
     private final CommandLog log = new ClusterFormatLog(
@@ -59,29 +58,46 @@ final class FormatRaiserTest {
         applied.set(Formats.NEWEST);
         log.append(TICK);
 
-        assertThat(written).extracting(Batch::getFormat).containsExactly(Formats.BASELINE, Formats.NEWEST);
+        assertThat(written).extracting(Batch::getFormat).containsExactly(Formats.OLDEST_WRITTEN, Formats.NEWEST);
     }
 
     @Test
     void aCommandOfANewerFormatDoesNotEnterTheLogBeforeTheRaise() {
-        Command erase = Command.newBuilder()
-                .setErasePeer(ErasePeer.getDefaultInstance())
-                .build();
+        Command.Builder hide = Command.newBuilder();
+        hide.getBackEndCommandBuilder().getPutUserBuilder().setHidePresence(true);
 
-        assertThat(new CommandFuture<>(Outcome.Done.class, ErrorMapper::error, "").submit(batcher, "alice", erase))
+        assertThat(new CommandFuture<>(Outcome.Done.class, ErrorMapper::error, "")
+                        .submit(batcher, "alice", hide.build()))
                 .failsWithin(Duration.ZERO)
                 .withThrowableThat()
                 .withMessageContaining("newer log format");
         assertThat(batcher.appendNext()).isFalse();
 
-        applied.set(Formats.APPLICATIONS);
-        new CommandFuture<>(Outcome.Done.class, ErrorMapper::error, "").submit(batcher, "alice", erase);
+        applied.set(Formats.NEWEST);
+        new CommandFuture<>(Outcome.Done.class, ErrorMapper::error, "").submit(batcher, "alice", hide.build());
         assertThat(batcher.appendNext()).isTrue();
     }
 
     @Test
+    void anOlderFormatRisesWithoutAPollBeforeTheLeaderServes() {
+        applied.set(Formats.BASELINE);
+        answers.put("n2", failedFuture(new IOException("down")));
+
+        assertThat(raiser.ensureServable(() -> {})).isFalse();
+        assertThat(raiser.ensureServable(() -> {})).isFalse();
+        batcher.appendNext();
+
+        assertThat(written).singleElement().satisfies(batch -> {
+            assertThat(batch.getFormat()).isEqualTo(Formats.OLDEST_WRITTEN);
+            assertThat(batch.getCommandsList()).singleElement().matches(Command::hasRaiseFormat);
+        });
+        applied.set(Formats.OLDEST_WRITTEN);
+        assertThat(raiser.ensureServable(() -> {})).isTrue();
+    }
+
+    @Test
     void anOldOrUnreachableMemberPreventsTheRaise() {
-        answers.put("n2", completedFuture(Formats.BASELINE));
+        answers.put("n2", completedFuture(Formats.OLDEST_WRITTEN));
         answers.put("n3", failedFuture(new IOException("down")));
         answers.put("n4", completedFuture(Formats.NEWEST));
 
@@ -89,14 +105,14 @@ final class FormatRaiserTest {
 
         assertThat(batcher.appendNext()).isFalse();
         assertThat(format.pendingRouters()).containsExactly("n2", "n3");
-        assertThat(format.requiredToJoin()).isEqualTo(Formats.BASELINE);
+        assertThat(format.requiredToJoin()).isEqualTo(Formats.OLDEST_WRITTEN);
     }
 
     @Test
     void allMembersMustBeNewInTheSamePoll() {
-        answers.putAll(Map.of("n2", completedFuture(Formats.NEWEST), "n3", completedFuture(Formats.BASELINE)));
+        answers.putAll(Map.of("n2", completedFuture(Formats.NEWEST), "n3", completedFuture(Formats.OLDEST_WRITTEN)));
         raiser.setLeading(true);
-        answers.putAll(Map.of("n2", completedFuture(Formats.BASELINE), "n3", completedFuture(Formats.NEWEST)));
+        answers.putAll(Map.of("n2", completedFuture(Formats.OLDEST_WRITTEN), "n3", completedFuture(Formats.NEWEST)));
         raiser.poll();
         assertThat(batcher.appendNext()).isFalse();
 

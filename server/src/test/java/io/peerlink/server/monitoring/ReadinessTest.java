@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -20,6 +21,11 @@ final class ReadinessTest {
 
     private final LeaderGate gate = new LeaderGate(Optional::empty, () -> 0);
     private boolean reachesMajority = true;
+
+    @BeforeEach
+    void beCurrent() {
+        gate.setReplica(true, Optional.of("n2"));
+    }
 
     private static RouterStatus status(Role role, Optional<String> leader, long known, long applied) {
         return new RouterStatus(role, 7, leader, leader, known, known, 0, applied, 0, List.of());
@@ -56,8 +62,10 @@ final class ReadinessTest {
 
     @Test
     void notReadyWithoutLeader() {
+        gate.setReplica(false, Optional.empty());
+
         assertThat(failing(() -> status(Role.CANDIDATE, Optional.empty(), 5, 5), 0))
-                .containsExactly("leader");
+                .containsExactly("leader", "clients");
     }
 
     @Test

@@ -57,12 +57,8 @@ final class HistoryCheckTest {
     }
 
     @Test
-    void acceptsAnOlderVersionOnlyUntilTheUpgradeIsComplete() {
-        DataDirectory data = data("n1", "new");
-        HistoryCheck upgrading =
-                new HistoryCheck(data, () -> new AppliedState(9, OptionalLong.of(100), Formats.VERSION_0_6, 0));
-        assertThat(upgrading.accepts(new byte[0], "old")).isTrue();
-        assertThat(history(data, 100L).accepts(new byte[0], "old")).isFalse();
+    void refusesACallerWithoutAStamp() {
+        assertThat(history(data("n1", "new"), 100L).accepts(new byte[0], "old")).isFalse();
     }
 
     private DataDirectory data(String id, String origin) {

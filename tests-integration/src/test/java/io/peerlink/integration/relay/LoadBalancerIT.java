@@ -153,7 +153,6 @@ final class LoadBalancerIT {
                     .allSatisfy(client -> assertThat(
                                     client.attachment().orElseThrow().address())
                             .isEqualTo(address));
-            assertThat(total("peerlink_relay_sessions")).isZero();
             assertThat(CLUSTER.routers())
                     .filteredOn(router -> CLUSTER.info(router).sessions() > 0)
                     .hasSizeGreaterThan(1);

@@ -76,7 +76,7 @@ final class VirtualRouter {
                         tunnel -> links.accept(tunnel, relayed -> {
                             throw new AssertionError("the simulation relays nothing");
                         }));
-        ClusterLog log = new ClusterLog(config, replica, replica, format, links, clock, scheduler.random());
+        ClusterLog log = new ClusterLog(config, replica, replica, links, clock, scheduler.random());
         CommandBatcher batcher =
                 new CommandBatcher(replica.proposals().watch(log), config.raft(), clock, process.thread("replies"));
         CommandBatcher own = new CommandBatcher(replica, config.raft(), clock, process.thread("own replies"));
@@ -119,7 +119,7 @@ final class VirtualRouter {
                 leadership,
                 effects -> {},
                 compared -> {},
-                List.of(serving::setLeading, ticker::setLeading),
+                List.of(_ -> serving.onLeadershipChanged(), ticker::setLeading),
                 replica::servingTerm));
         replica.listen(duties, serving);
         serving.start();

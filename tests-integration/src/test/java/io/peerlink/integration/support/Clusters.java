@@ -21,7 +21,7 @@ public final class Clusters {
 
     /**
      * Starts every stopped router, waits until all serve clients in the newest log format, and returns the leader. Before that format is in
-     * force, the routers refuse newer requests, and a follower relays sessions that it ends afterwards.
+     * force, the routers refuse newer requests.
      */
     public static LocalRouter start(LocalCluster cluster) {
         cluster.start();

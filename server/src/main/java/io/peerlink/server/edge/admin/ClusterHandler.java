@@ -182,7 +182,7 @@ public final class ClusterHandler {
     }
 
     private IntroduceResponse introduction(RouterIdentity caller) {
-        String id = RouterIdentityVerifier.raftId(caller);
+        String id = caller.getRaftId();
         DataDirectory data = cluster.data();
         RouterStatus now = cluster.status().get();
         boolean member = now.members().stream().anyMatch(known -> known.raftId().equals(id));

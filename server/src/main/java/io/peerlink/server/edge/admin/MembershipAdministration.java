@@ -10,13 +10,11 @@ import io.peerlink.server.cluster.RouterIdentityVerifier;
 import io.peerlink.server.config.ServerConfig;
 import io.peerlink.server.edge.protocol.ErrorMapper;
 import io.peerlink.server.edge.protocol.RouterException;
-import io.peerlink.server.edge.unary.UnaryAdmission;
 import io.peerlink.server.format.ClusterFormat;
 import io.peerlink.server.identity.RaftIds;
 import io.peerlink.server.raft.MembershipChange;
 import io.peerlink.server.raft.MembershipOutcome;
 import io.peerlink.server.raft.RouterStatus.Member;
-import io.peerlink.statemachine.Formats;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -102,14 +100,14 @@ final class MembershipAdministration {
                         "start it first, with --join or with join-when-empty = true")))
                 .thenComposeAsync(
                         answer -> {
-                            checkIdentity(router, answer);
                             checkFormat(router, answer);
+                            checkIdentity(router, answer);
                             return cluster.membership()
                                     .change(change.apply(new Member(
                                             router.getRouterId(),
                                             router.getClientAddress(),
                                             router.getRaftAddress(),
-                                            RouterIdentityVerifier.raftId(answer.getSelf()),
+                                            answer.getSelf().getRaftId(),
                                             answer.getSelf().getListener())));
                         },
                         work);
@@ -141,13 +139,9 @@ final class MembershipAdministration {
             throw badRouter(router.getRouterId() + " is configured as client = " + other.getClientAddress()
                     + ", raft = " + other.getRaftAddress());
         }
-        String raftId = RouterIdentityVerifier.raftId(other);
+        String raftId = other.getRaftId();
         if (!RaftIds.routerId(raftId).equals(other.getRouterId())) {
             throw badRouter(router.getRouterId() + " reports the Raft id of another router");
-        }
-        if (!raftId.equals(other.getRouterId())) {
-            // Older versions would take the Raft id for the router id.
-            UnaryAdmission.requireFormat(format, Formats.APPLICATIONS);
         }
         Optional<String> known = cluster.data().directoryIdOf(raftId);
         if (known.isPresent() && !known.get().equals(other.getIncarnation())) {
@@ -164,11 +158,7 @@ final class MembershipAdministration {
     }
 
     private void checkFormat(RouterAddress router, IntroduceResponse answer) {
-        if (answer.getSelf().getListener()) {
-            // An older leader would purge and raise the format without the listener.
-            UnaryAdmission.requireFormat(format, Formats.VERSION_0_4);
-        }
-        int supported = RouterIdentityVerifier.supportedFormat(answer);
+        int supported = answer.getSupportedFormat();
         int required = format.requiredToJoin();
         if (supported < required) {
             throw new RouterException(

@@ -19,7 +19,4 @@ public interface ClientApi {
 
     /** Returns the requests in progress, and whether this router hands its clients over. */
     OpenRequests requests();
-
-    /** Returns the cluster format, as far as this router knows it. */
-    int clusterFormat();
 }

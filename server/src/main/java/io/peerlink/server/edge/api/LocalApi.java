@@ -139,7 +139,6 @@ public final class LocalApi implements ClientApi, BackupApi {
                 context.clock(),
                 writes,
                 context.leadership(),
-                context.format(),
                 config.access().registration(),
                 context.work());
         this.authenticator = new Authenticator(context, jwts);
@@ -645,11 +644,6 @@ public final class LocalApi implements ClientApi, BackupApi {
         if (context.format().inForce() < Formats.NEWEST) {
             UnaryAdmission.requireFormat(context.format(), RequestFormats.neededByCluster(request));
         }
-    }
-
-    @Override
-    public int clusterFormat() {
-        return context.format().inForce();
     }
 
     public SessionDrain drain() {

@@ -20,7 +20,6 @@ import io.peerlink.server.edge.query.PageCursors;
 import io.peerlink.server.edge.query.Pages;
 import io.peerlink.server.edge.unary.WritePath;
 import io.peerlink.server.raft.LinearizableReads;
-import io.peerlink.statemachine.Formats;
 import io.peerlink.statemachine.GroupView;
 import io.peerlink.statemachine.Outcome;
 import io.peerlink.statemachine.Rejection;
@@ -83,9 +82,7 @@ public final class GroupHandler {
 
     public CompletableFuture<GroupInfo> update(Principal caller, UpdateGroupRequest request) {
         String peer = caller.peer();
-        if (writes.mapper().rooms().standInFor(caller)) {
-            writes.admission().requireFormat(Formats.VERSION_0_8);
-        } else {
+        if (!writes.mapper().rooms().standInFor(caller)) {
             Permissions.require(caller, Scope.MANAGE);
         }
         String group = Names.require(request.getGroup());

@@ -102,10 +102,9 @@ public final class ChatHandler {
         return response.build();
     }
 
-    /** Omits an index of 0, so that the routers of release 0.3.0 can read the cursor during an upgrade. */
     private static String cursor(ChatView.ListPosition next) {
         return PageCursors.encode(ByteString.copyFromUtf8(next.direct() + " " + next.directId() + " " + next.groupAtMs()
-                + " " + next.group() + (next.directIndex() == 0 ? "" : " " + next.directIndex())));
+                + " " + next.group() + " " + next.directIndex()));
     }
 
     private static ChatView.ListPosition position(String cursor) {

@@ -27,7 +27,6 @@ import io.peerlink.server.edge.unary.UnaryAdmission;
 import io.peerlink.server.edge.unary.WritePath;
 import io.peerlink.server.raft.LinearizableReads;
 import io.peerlink.server.submit.CommandBatcher;
-import io.peerlink.statemachine.Formats;
 import io.peerlink.statemachine.Outcome;
 import java.time.Duration;
 import java.util.Optional;
@@ -99,7 +98,7 @@ public final class InboxHandler {
         String peer = caller.peer();
         return CompletableFuture.supplyAsync(
                         () -> reads.read(view -> view.clockMs() - view.chat().polledAtMs(peer) >= POLL_RECORD_MS), work)
-                .thenCompose(due -> due && admission.hasFormat(Formats.VERSION_0_4) && batcher.hasRoom(peer)
+                .thenCompose(due -> due && batcher.hasRoom(peer)
                         ? CommandFuture.repeatable(Outcome.Done.class, mapper)
                                 .submit(batcher, peer, ChatMapper.polled(caller))
                                 .handleAsync((done, failure) -> true, work)

@@ -41,7 +41,6 @@ import io.peerlink.server.dispatch.InboxPump;
 import io.peerlink.server.edge.auth.Principal;
 import io.peerlink.server.edge.auth.Signatures;
 import io.peerlink.statemachine.Conversations;
-import io.peerlink.statemachine.Formats;
 import io.peerlink.statemachine.Outcome.RequestResult;
 import io.peerlink.statemachine.Outcome.RequestRun;
 import io.peerlink.statemachine.Rejection;
@@ -115,12 +114,6 @@ public final class FrameMapper {
 
     public RoomRights rooms() {
         return rooms;
-    }
-
-    /** Returns the lowest log format that can carry this caller's request. */
-    public int formatOf(Principal caller, io.peerlink.protocol.v1.Request request) {
-        return Math.max(
-                rooms.decide(caller, request) ? Formats.VERSION_0_8 : 0, RequestMapper.formatOf(caller, request));
     }
 
     public ImportMapper imports() {

@@ -17,13 +17,11 @@ import io.peerlink.log.v1.SendMessage;
 import io.peerlink.log.v1.SetBlocked;
 import io.peerlink.protocol.v1.ErrorCode;
 import io.peerlink.protocol.v1.Send;
-import io.peerlink.schema.RequestFormats;
 import io.peerlink.server.agreement.ClusterTime;
 import io.peerlink.server.config.ServerConfig.Limits;
 import io.peerlink.server.edge.auth.Principal;
 import io.peerlink.server.edge.auth.Scope;
 import io.peerlink.statemachine.Conversations;
-import io.peerlink.statemachine.Formats;
 import io.peerlink.statemachine.Rejection;
 import io.peerlink.statemachine.StreamTypes;
 import io.peerlink.text.BodyCharset;
@@ -158,13 +156,6 @@ public final class RequestMapper {
         }
     }
 
-    /** The lowest log format that can carry this caller's request. */
-    public static int formatOf(Principal caller, io.peerlink.protocol.v1.Request request) {
-        return Permissions.needsInvitation(caller, request)
-                ? Formats.VERSION_0_5
-                : Math.max(Formats.BASELINE, RequestFormats.neededByCluster(request));
-    }
-
     /** Returns the number of sequences that a client request consumes. */
     public static int sequences(io.peerlink.protocol.v1.Request request) {
         return Math.max(1, request.getSend().getBodiesCount());
@@ -202,7 +193,7 @@ public final class RequestMapper {
             attributes.setStreamWindowMs(limits.editWindow().toMillis());
         }
         SendMessage template = attributes.build();
-        // A client omits needs_recipients when it resends to an older router.
+        // needs_recipients selects the form of the outcome, and is not part of the content.
         byte[] head =
                 send.toBuilder().clearBodies().clearNeedsRecipients().build().toByteArray();
         List<ByteString> bodies = send.getBodiesCount() == 0 ? List.of(ByteString.EMPTY) : send.getBodiesList();

@@ -17,7 +17,6 @@ import io.peerlink.server.edge.protocol.RouterException;
 import io.peerlink.server.edge.unary.WritePath;
 import io.peerlink.server.raft.LinearizableReads;
 import io.peerlink.server.submit.CommandBatcher;
-import io.peerlink.statemachine.Formats;
 import io.peerlink.statemachine.Outcome;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -85,10 +84,7 @@ public final class QueueAdministration {
     /** Cancels the scheduled jobs first, so that none escapes by falling due during the purge. */
     public CompletableFuture<PurgeJobsResponse> purge(Actor actor, PurgeJobsRequest request) {
         QueueCommand.Builder command = actor.command().apply(request.getQueue());
-        CompletableFuture<Long> scheduled = writes.admission().hasFormat(Formats.VERSION_0_4)
-                ? purge(actor, upTo -> QueueMapper.purgeScheduled(command, upTo), 0, 0)
-                : CompletableFuture.completedFuture(0L);
-        return scheduled
+        return purge(actor, upTo -> QueueMapper.purgeScheduled(command, upTo), 0, 0)
                 .thenCompose(count -> purge(actor, last -> QueueMapper.purgeWaiting(command, last), 0, count))
                 .thenApply(
                         count -> PurgeJobsResponse.newBuilder().setCount(count).build());

@@ -6,13 +6,13 @@ import io.peerlink.server.raft.tunnel.Tunnel;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Flow control for one tunnel, in both directions.
+ * Flow control for the parts of a relayed backup.
  *
  * <p>A sender stops once {@value #BYTES} bytes are unacknowledged, so a receiver holds at most that much plus one
  * message. The receiver acknowledges data when it has passed it on. HTTP/2 flow control cannot do this job: the Raft
  * port grants each stream 8 MB, outside any memory budget.
  */
-public final class CreditWindow {
+final class CreditWindow {
     static final int BYTES = 128 * 1024;
 
     /** The approximate memory of a queued message in addition to its content. */
@@ -21,32 +21,28 @@ public final class CreditWindow {
     private final AtomicLong unacknowledged = new AtomicLong();
     private int consumed;
 
-    public static int cost(ByteString data) {
+    static int cost(ByteString data) {
         return data.size() + MESSAGE_OVERHEAD;
     }
 
     /** Returns true if more data may be sent. Any thread may call this. */
-    public boolean isOpen() {
+    boolean isOpen() {
         return unacknowledged.get() < BYTES;
     }
 
-    public long unacknowledged() {
-        return unacknowledged.get();
-    }
-
     /** Sends data and charges it to the window, even if the window is closed. Any thread may call this. */
-    public void send(Tunnel tunnel, ByteString data) {
+    void send(Tunnel tunnel, ByteString data) {
         unacknowledged.addAndGet(cost(data));
         tunnel.send(Envelopes.data(data));
     }
 
     /** Applies credit from the other side. Any thread may call this. */
-    public void credit(int cost) {
+    void credit(int cost) {
         unacknowledged.addAndGet(-cost);
     }
 
     /** Records received data as consumed, and returns credit in batches of half a window. One thread at a time. */
-    public void consume(Tunnel tunnel, int cost) {
+    void consume(Tunnel tunnel, int cost) {
         consumed += cost;
         if (consumed >= BYTES / 2) {
             tunnel.send(Envelope.newBuilder().setCredit(consumed).build().toByteArray());

@@ -20,41 +20,26 @@ import java.net.UnknownHostException;
 import org.jspecify.annotations.Nullable;
 
 /** Encodes and decodes the messages of {@code relay.proto}. */
-public final class Envelopes {
-    public static final String SESSION_METHOD = "peerlink.v1.Router/Session";
+final class Envelopes {
 
     private Envelopes() {}
 
-    /** Starts an {@link Open} with what sessions and calls have in common. */
-    public static Open.Builder open(
-            ServerConfig config,
-            String method,
-            Message request,
-            @Nullable SocketAddress remote,
-            ByteString channelBinding) {
+    static byte[] call(ServerConfig config, String method, Message request, CallContext caller) {
         Open.Builder open = Open.newBuilder()
                 .setClusterId(config.clusterId())
                 .setRouterId(config.routerId())
                 .setMethod(method)
                 .setRequest(request.toByteString())
-                .setChannelBinding(channelBinding);
-        if (remote instanceof InetSocketAddress socket && socket.getAddress() != null) {
-            open.setClientIp(ByteString.copyFrom(socket.getAddress().getAddress()))
-                    .setClientPort(socket.getPort());
-        }
-        return open;
-    }
-
-    static byte[] call(ServerConfig config, String method, Message request, CallContext caller) {
-        return of(open(config, method, request, caller.remote(), caller.channelBinding())
+                .setChannelBinding(caller.channelBinding())
                 .setProxied(caller.proxied())
                 .setSessionToken(caller.sessionToken())
                 .setBearerToken(caller.bearerToken())
                 .setOperatorProof(caller.operatorProof())
-                .setLocalOperator(caller.localOperator()));
-    }
-
-    public static byte[] of(Open.Builder open) {
+                .setLocalOperator(caller.localOperator());
+        if (caller.remote() instanceof InetSocketAddress socket && socket.getAddress() != null) {
+            open.setClientIp(ByteString.copyFrom(socket.getAddress().getAddress()))
+                    .setClientPort(socket.getPort());
+        }
         return Envelope.newBuilder().setOpen(open).build().toByteArray();
     }
 
@@ -69,12 +54,12 @@ public final class Envelopes {
                 .toByteArray();
     }
 
-    public static Envelope parse(byte[] message) {
+    static Envelope parse(byte[] message) {
         return parse(Envelope.parser(), UnsafeByteOperations.unsafeWrap(message));
     }
 
     /** Throws {@code INTERNAL} for a malformed message, because routers relay only what they have parsed. */
-    public static <T> T parse(Parser<T> parser, ByteString bytes) {
+    static <T> T parse(Parser<T> parser, ByteString bytes) {
         try {
             return parser.parseFrom(bytes);
         } catch (InvalidProtocolBufferException e) {
@@ -86,7 +71,7 @@ public final class Envelopes {
         return new RouterException(parse(Error.parser(), envelope.getError()));
     }
 
-    public static @Nullable SocketAddress clientAddress(Open open) {
+    static @Nullable SocketAddress clientAddress(Open open) {
         try {
             return open.getClientIp().isEmpty()
                     ? null

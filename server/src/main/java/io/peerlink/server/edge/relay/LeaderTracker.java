@@ -3,17 +3,15 @@ package io.peerlink.server.edge.relay;
 import io.peerlink.server.raft.LogUnavailableException;
 import io.peerlink.server.raft.RouterStatus.Member;
 import io.peerlink.server.raft.Routers;
-import io.peerlink.server.raft.tunnel.Tunnel;
 import io.peerlink.server.timer.OnDemandPoll;
-import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ScheduledExecutorService;
 
-/** Tracks which other router leads, and notifies relayed sessions and calls when that changes. Thread-safe. */
-public final class LeaderTracker {
-    /** How often the leader is checked while a session or a call depends on it. */
+/** Tracks which other router leads, and notifies relayed calls when that changes. Thread-safe. */
+final class LeaderTracker {
+    /** How often the leader is checked while a call depends on it. */
     private static final long WATCH_MS = 25;
 
     private final Routers routers;
@@ -22,40 +20,23 @@ public final class LeaderTracker {
     private volatile boolean closed;
 
     /** An uninterrupted period in which this router follows one leader. */
-    public static final class Tenure {
+    static final class Tenure {
         private final Member leader;
         private final Runnable onWatched;
-        private final long sinceNanos = System.nanoTime();
         private final Set<Runnable> watchers = ConcurrentHashMap.newKeySet();
         private volatile boolean ended;
-        private volatile boolean acceptsRelay = true;
 
         private Tenure(Member leader, Runnable onWatched) {
             this.leader = leader;
             this.onWatched = onWatched;
         }
 
-        public Member leader() {
+        Member leader() {
             return leader;
         }
 
-        public Duration age() {
-            return Duration.ofNanos(System.nanoTime() - sinceNanos);
-        }
-
-        /** Returns false once the leader is known to run a version without the relay. */
-        public boolean acceptsRelay() {
-            return acceptsRelay;
-        }
-
-        public void tunnelEnded(Tunnel.End end) {
-            if (end == Tunnel.End.UNSUPPORTED) {
-                acceptsRelay = false;
-            }
-        }
-
         /** Runs the watcher once when the tenure ends, or now if it has ended. The watcher must not block. */
-        public void watch(Runnable watcher) {
+        void watch(Runnable watcher) {
             watchers.add(watcher);
             onWatched.run();
             if (ended) {
@@ -63,7 +44,7 @@ public final class LeaderTracker {
             }
         }
 
-        public void unwatch(Runnable watcher) {
+        void unwatch(Runnable watcher) {
             watchers.remove(watcher);
         }
 
@@ -89,7 +70,7 @@ public final class LeaderTracker {
     }
 
     /** Returns the current tenure, after ending the previous one if the leader has changed. */
-    public Optional<Tenure> refresh() {
+    Optional<Tenure> refresh() {
         Optional<Tenure> known = current;
         if (known.map(Tenure::leader).equals(otherLeader())) {
             return known;
@@ -108,7 +89,7 @@ public final class LeaderTracker {
     }
 
     /** Returns the client address of the leader as of the last refresh. */
-    public Optional<String> leaderAddress() {
+    Optional<String> leaderAddress() {
         return current.map(tenure -> tenure.leader().clientAddress());
     }
 

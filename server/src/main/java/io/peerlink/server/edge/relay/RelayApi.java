@@ -5,7 +5,6 @@ import io.peerlink.protocol.v1.BackupRequest;
 import io.peerlink.protocol.v1.ErrorCode;
 import io.peerlink.server.edge.admin.BackupStream;
 import io.peerlink.server.edge.api.Access;
-import io.peerlink.server.edge.api.AdapterContext;
 import io.peerlink.server.edge.api.BackupApi;
 import io.peerlink.server.edge.api.CallContext;
 import io.peerlink.server.edge.api.ClientApi;
@@ -49,22 +48,10 @@ public final class RelayApi implements ClientApi, BackupApi, AutoCloseable {
 
     public RelayApi(EdgeContext edge, LocalApi local, Routers routers, Tunnel.Dialer dialer, RelayObserver observer) {
         this.relay = new RelayContext(
-                AdapterContext.of(edge),
-                edge.leadership(),
-                edge.members(),
-                edge.timer(),
-                local,
-                new LeaderTracker(routers, edge.timer()),
-                dialer,
-                observer);
+                edge.config(), edge.timer(), new LeaderTracker(routers, edge.timer()), dialer, observer);
         this.routers = routers;
         this.local = local;
         this.leadership = edge.leadership();
-    }
-
-    /** Ends the sessions and calls that were relayed to a router that is no longer the leader. */
-    public void checkLeader() {
-        relay.leaders().refresh();
     }
 
     @Override
@@ -75,15 +62,6 @@ public final class RelayApi implements ClientApi, BackupApi, AutoCloseable {
     @Override
     public OpenRequests requests() {
         return local.requests();
-    }
-
-    @Override
-    public int clusterFormat() {
-        return local.clusterFormat();
-    }
-
-    public RelayContext context() {
-        return relay;
     }
 
     @Override
@@ -145,12 +123,9 @@ public final class RelayApi implements ClientApi, BackupApi, AutoCloseable {
             if (leadership.isLeading() || relay.leaders().refresh().isPresent()) {
                 decided.complete(null);
             } else {
-                leadership.whenDecided("", () -> decided.complete(null));
+                leadership.whenDecided(() -> decided.complete(null));
             }
-            return decided.thenApply(_ -> relay.leaders()
-                    .refresh()
-                    .filter(LeaderTracker.Tenure::acceptsRelay)
-                    .map(Destination::leader));
+            return decided.thenApply(_ -> relay.leaders().refresh().map(Destination::leader));
         } catch (RuntimeException e) {
             return CompletableFuture.failedFuture(e);
         }
@@ -160,7 +135,7 @@ public final class RelayApi implements ClientApi, BackupApi, AutoCloseable {
     private Optional<String> otherTarget(Message request) {
         return Optional.ofNullable(request.getDescriptorForType().findFieldByName("target_router_id"))
                 .map(field -> (String) request.getField(field))
-                .filter(id -> !id.isEmpty() && !id.equals(relay.edge().config().routerId()));
+                .filter(id -> !id.isEmpty() && !id.equals(relay.config().routerId()));
     }
 
     private Destination member(String id) {
@@ -183,7 +158,7 @@ public final class RelayApi implements ClientApi, BackupApi, AutoCloseable {
                 .whenComplete((result, failure) -> budget.release(permits));
     }
 
-    /** Sends GoingAway to all relayed sessions, and relays nothing more to the leader. */
+    /** Interrupts the calls that were relayed to the leader, and relays nothing more to it. */
     @Override
     public void close() {
         relay.leaders().close();

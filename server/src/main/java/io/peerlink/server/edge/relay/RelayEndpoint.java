@@ -2,7 +2,6 @@ package io.peerlink.server.edge.relay;
 
 import io.peerlink.relay.v1.Envelope;
 import io.peerlink.relay.v1.Open;
-import io.peerlink.server.edge.api.AdapterContext;
 import io.peerlink.server.edge.api.LocalApi;
 import io.peerlink.server.edge.session.LeaderGate;
 import io.peerlink.server.raft.tunnel.Tunnel;
@@ -20,7 +19,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Serves the sessions and calls that other routers relay to this one.
+ * Serves the calls that other routers relay to this one.
  *
  * <p>It verifies credentials as for a direct client, but trusts the relaying router for the client's address, channel binding and operator
  * challenge. It is reachable only through tunnels. It has its own threads, because the network threads of the Raft port must stay free for
@@ -29,24 +28,20 @@ import org.slf4j.LoggerFactory;
 public final class RelayEndpoint implements AutoCloseable {
     private static final Logger LOGGER = LoggerFactory.getLogger(RelayEndpoint.class);
 
-    private final AdapterContext edge;
+    /** A router of version 0.8.0 tries to relay sessions until it has applied a format raise. It would ignore an error message. */
+    private static final String SESSION_METHOD = "peerlink.v1.Router/Session";
+
+    private final String clusterId;
     private final LeaderGate leadership;
     private final LocalApi local;
-    private final Sessions sessions;
     private final List<ExecutorService> threads = IntStream.range(
                     0, Runtime.getRuntime().availableProcessors())
             .mapToObj(number -> thread("relay-" + number))
             .toList();
     private final AtomicInteger next = new AtomicInteger();
 
-    /** Serves relayed sessions. */
-    public interface Sessions {
-        Served serve(Tunnel tunnel, Executor thread, Open open);
-    }
-
-    public RelayEndpoint(AdapterContext edge, LeaderGate leadership, LocalApi local, Sessions sessions) {
-        this.sessions = sessions;
-        this.edge = edge;
+    public RelayEndpoint(String clusterId, LeaderGate leadership, LocalApi local) {
+        this.clusterId = clusterId;
         this.leadership = leadership;
         this.local = local;
     }
@@ -81,7 +76,7 @@ public final class RelayEndpoint implements AutoCloseable {
     private final class Inbound implements Tunnel.Listener {
         private final Tunnel tunnel;
         private final Executor thread;
-        private @Nullable Served served;
+        private @Nullable ServedCall served;
 
         private Inbound(Tunnel tunnel, Executor thread) {
             this.tunnel = tunnel;
@@ -93,20 +88,22 @@ public final class RelayEndpoint implements AutoCloseable {
             post(() -> {
                 Envelope envelope = Envelopes.parse(message);
                 if (served == null) {
-                    served = open(envelope.getOpen());
+                    open(envelope.getOpen());
                 } else {
                     served.onEnvelope(envelope);
                 }
             });
         }
 
-        private Served open(Open open) {
-            if (!open.getClusterId().equals(edge.config().clusterId())) {
+        private void open(Open open) {
+            if (!open.getClusterId().equals(clusterId)) {
                 throw new IllegalArgumentException("the relaying router belongs to another cluster");
             }
-            return open.getMethod().equals(Envelopes.SESSION_METHOD)
-                    ? sessions.serve(tunnel, thread, open)
-                    : new ServedCall(leadership, local, tunnel, open).start(open);
+            if (open.getMethod().equals(SESSION_METHOD)) {
+                tunnel.abort();
+            } else {
+                served = new ServedCall(leadership, local, tunnel, open).start(open);
+            }
         }
 
         @Override

@@ -6,7 +6,7 @@ public interface RelayObserver {
     enum CallResult {
         /** The other router responded, with a result or an error. */
         ANSWERED,
-        /** The other router was unreachable or has no relay. */
+        /** The other router was unreachable. */
         NOT_SENT,
         /** The connection broke or the leader changed before the response. */
         INTERRUPTED,
@@ -15,11 +15,6 @@ public interface RelayObserver {
         /** This router was already relaying too much. */
         OVERLOADED
     }
-
-    void sessionOpened();
-
-    /** @param interrupted whether this router ended it, because it lost the leader or ran out of buffer space */
-    void sessionClosed(boolean interrupted);
 
     void called(CallResult result);
 

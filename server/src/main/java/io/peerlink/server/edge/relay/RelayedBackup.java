@@ -32,7 +32,7 @@ final class RelayedBackup implements Tunnel.Listener {
     }
 
     CompletableFuture<Void> start(BackupRequest request, CallContext caller) {
-        byte[] open = Envelopes.call(relay.edge().config(), BackupApi.METHOD, request, caller);
+        byte[] open = Envelopes.call(relay.config(), BackupApi.METHOD, request, caller);
         Tunnel tunnel = relay.dialer().open(destination.router(), open, this);
         caller.closed().thenRun(tunnel::abort);
         return CompletableFuture.runAsync(() -> copy(tunnel), task -> {
@@ -92,7 +92,6 @@ final class RelayedBackup implements Tunnel.Listener {
 
     @Override
     public void onEnd(Tunnel.End end) {
-        destination.tenure().ifPresent(tenure -> tenure.tunnelEnded(end));
         events.add(end);
     }
 }

@@ -39,7 +39,7 @@ final class RelayedCall<Q extends Message, R extends Message> implements Tunnel.
     }
 
     CompletableFuture<R> start(Q request) {
-        byte[] open = Envelopes.call(relay.edge().config(), operation.method(), request, caller);
+        byte[] open = Envelopes.call(relay.config(), operation.method(), request, caller);
         Tunnel tunnel = relay.dialer().open(destination.router(), open, this);
         relay.observer().sent(open.length);
         destination.tenure().ifPresent(tenure -> {
@@ -91,8 +91,7 @@ final class RelayedCall<Q extends Message, R extends Message> implements Tunnel.
 
     @Override
     public void onEnd(Tunnel.End end) {
-        destination.tenure().ifPresent(tenure -> tenure.tunnelEnded(end));
-        fail(end == Tunnel.End.UNSENT || end == Tunnel.End.UNSUPPORTED ? CallResult.NOT_SENT : CallResult.INTERRUPTED);
+        fail(end == Tunnel.End.UNSENT ? CallResult.NOT_SENT : CallResult.INTERRUPTED);
     }
 
     private void fail(CallResult how) {

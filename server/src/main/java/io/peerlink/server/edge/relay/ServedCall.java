@@ -19,8 +19,8 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 
-/** A unary call or a backup that another router relayed to this one. */
-final class ServedCall implements Served {
+/** A unary call or a backup that another router relayed to this one. The events of its tunnel arrive on one relay thread. */
+final class ServedCall {
     private final LeaderGate leadership;
     private final LocalApi local;
     private final Tunnel tunnel;
@@ -70,7 +70,7 @@ final class ServedCall implements Served {
                         failure == null ? Envelopes.data(response.toByteString()) : Envelopes.error(failure)));
         if (operation.needsLeader(leadership)) {
             // Followers learn of a new leader shortly before it is ready to serve.
-            leadership.whenDecided("", execute);
+            leadership.whenDecided(execute);
         } else {
             execute.run();
         }
@@ -97,20 +97,17 @@ final class ServedCall implements Served {
         return true;
     }
 
-    @Override
-    public void onEnvelope(Envelope envelope) {
+    void onEnvelope(Envelope envelope) {
         window.credit(envelope.getCredit());
         wakeUps.release();
     }
 
-    @Override
-    public void onFinish() {
+    void onFinish() {
         onEnd();
         tunnel.finish();
     }
 
-    @Override
-    public void onEnd() {
+    void onEnd() {
         caller.closed().complete(null);
         wakeUps.release();
     }

@@ -8,6 +8,7 @@ import io.peerlink.protocol.v1.Request;
 import io.peerlink.protocol.v1.Send;
 import io.peerlink.protocol.v1.SubmitRequest;
 import io.peerlink.protocol.v1.SubmitResponse;
+import io.peerlink.schema.RequestFormats;
 import io.peerlink.server.edge.EdgeObserver;
 import io.peerlink.server.edge.auth.Principal;
 import io.peerlink.server.edge.limits.PeerQuota;
@@ -96,7 +97,7 @@ public final class SubmitHandler {
                 ? caller.peer()
                 : Permissions.require(caller, Permissions.scopeOf(request));
         validate(submit);
-        admission.requireFormat(() -> mapper.formatOf(caller, request));
+        admission.requireFormat(() -> RequestFormats.neededByCluster(request));
         long kibTooLarge = RequestMapper.kibTooLarge(request, bodyBytesMax);
         PeerQuota quota = request.hasSend() ? admission.admit(peer, 1 + kibTooLarge, 0) : admission.admit(peer, 0, 1);
         observer.requested(1);

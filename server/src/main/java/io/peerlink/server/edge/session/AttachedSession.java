@@ -10,6 +10,7 @@ import io.peerlink.protocol.v1.Request;
 import io.peerlink.protocol.v1.Requests;
 import io.peerlink.protocol.v1.RouterFrame;
 import io.peerlink.protocol.v1.Watch;
+import io.peerlink.schema.RequestFormats;
 import io.peerlink.server.dispatch.DeliverySink;
 import io.peerlink.server.dispatch.InboxPump;
 import io.peerlink.server.edge.auth.Principal;
@@ -231,7 +232,7 @@ final class AttachedSession implements DeliverySink {
 
     private boolean isTooNew(Request request) {
         int inForce = context.format().inForce();
-        return inForce < Formats.NEWEST && inForce < mapper.formatOf(principal, request);
+        return inForce < Formats.NEWEST && inForce < RequestFormats.neededByCluster(request);
     }
 
     private void submit(Requests frame, Optional<Rejection> overdrawn) {
@@ -250,7 +251,7 @@ final class AttachedSession implements DeliverySink {
                     .addRequests(request)
                     .build();
             if (isTooNew(request)) {
-                Error error = ErrorMapper.upgradePending(mapper.formatOf(principal, request), context.format());
+                Error error = ErrorMapper.upgradePending(RequestFormats.neededByCluster(request), context.format());
                 Command refusal = mapper.tooNew(principal, single);
                 context.batcher()
                         .submit(
@@ -489,8 +490,7 @@ final class AttachedSession implements DeliverySink {
             messagesUpTo = page.upToSequence();
         }
         pushedUpTo = page.upToSequence();
-        boolean acceptsExpiry = context.format().inForce() >= Formats.SESSION_DELIVERY;
-        writer.write(mapper.deliveries(page, acceptsExpiry ? context.batcher().clockMs() : 0));
+        writer.write(mapper.deliveries(page, context.batcher().clockMs()));
         pages.accept(page);
     }
 

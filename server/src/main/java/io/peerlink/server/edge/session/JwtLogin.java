@@ -15,10 +15,8 @@ import io.peerlink.server.edge.protocol.RouterException;
 import io.peerlink.server.edge.protocol.TokenMapper;
 import io.peerlink.server.edge.unary.UnaryAdmission;
 import io.peerlink.server.edge.unary.WritePath;
-import io.peerlink.server.format.ClusterFormat;
 import io.peerlink.server.logging.RepeatLimiter;
 import io.peerlink.server.submit.CommandBatcher;
-import io.peerlink.statemachine.Formats;
 import io.peerlink.statemachine.Outcome;
 import io.peerlink.statemachine.Rejection;
 import io.peerlink.statemachine.StateView.JwtOwner;
@@ -61,7 +59,6 @@ public final class JwtLogin {
     private final UnaryAdmission admission;
     private final CommandBatcher batcher;
     private final LeaderGate leadership;
-    private final ClusterFormat format;
     private final Registration registration;
     private final Executor work;
 
@@ -73,7 +70,6 @@ public final class JwtLogin {
             ClusterTime clock,
             WritePath writes,
             LeaderGate leadership,
-            ClusterFormat format,
             Registration registration,
             Executor work) {
         this.issuers = issuers;
@@ -81,7 +77,6 @@ public final class JwtLogin {
         this.admission = writes.admission();
         this.batcher = writes.batcher();
         this.leadership = leadership;
-        this.format = format;
         this.registration = registration;
         this.work = work;
     }
@@ -136,10 +131,6 @@ public final class JwtLogin {
     private CompletableFuture<?> requireOwner(VerifiedJwt jwt, ByteString unlockCode, @Nullable SocketAddress remote) {
         // The replica may have gone stale while the issuer's keys were downloaded.
         leadership.requireServing();
-        if (jwt.derived()) {
-            // Only the binding to a subject protects a derived name.
-            admission.requireFormat(Formats.APPLICATIONS);
-        }
         Optional<JwtOwner> owner = issuers.ownerOf(jwt.holder().peer());
         if (jwt.unverified() && owner.filter(jwt::isBoundBy).isEmpty()) {
             return confirmOwner(jwt, UNVERIFIED).thenCompose(bound -> requireActive(jwt.holder()));
@@ -157,8 +148,7 @@ public final class JwtLogin {
         if (owner.get().suspended()) {
             return requireActive(jwt.holder());
         }
-        boolean binds =
-                owner.get().subject().isEmpty() && !jwt.subject().isEmpty() && format.inForce() >= Formats.APPLICATIONS;
+        boolean binds = owner.get().subject().isEmpty() && !jwt.subject().isEmpty();
         return binds ? register(jwt, unlockCode, remote) : CompletableFuture.completedFuture(null);
     }
 

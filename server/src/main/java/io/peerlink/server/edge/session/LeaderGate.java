@@ -11,8 +11,8 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
- * Tracks whether this router leads, and whether it serves clients. A leader that has applied all entries of earlier terms does both. Since
- * log format 15, a follower serves while its replica is current.
+ * Tracks whether this router leads, and whether it serves clients. A leader that has applied all entries of earlier terms does both. A
+ * follower serves while its replica is current.
  *
  * <p>Clients that the router cannot serve yet wait here briefly, so they do not have to poll. Thread-safe.
  */
@@ -26,7 +26,6 @@ public final class LeaderGate {
     private final Map<Runnable, Waiting> waiting = new LinkedHashMap<>();
 
     private volatile long term;
-    private volatile boolean allServe;
     private volatile boolean current;
     private volatile Optional<String> leaderId = Optional.empty();
     private volatile boolean stopping;
@@ -52,14 +51,13 @@ public final class LeaderGate {
     }
 
     /**
-     * Reports the replica's state in a cluster in which all routers serve. {@link #check} must follow.
+     * Reports the replica's state. {@link #check} must follow.
      *
      * @param leader the leader's id; empty if it is unknown or in doubt
      */
     public void setReplica(boolean isCurrent, Optional<String> leader) {
         leaderId = leader;
         current = isCurrent;
-        allServe = true;
     }
 
     /** Refuses new sessions from now on. The router keeps serving calls and its attached sessions. */
@@ -69,10 +67,6 @@ public final class LeaderGate {
 
     public boolean isStopping() {
         return stopping;
-    }
-
-    public boolean allRoutersServe() {
-        return allServe;
     }
 
     public boolean isLeading() {
@@ -113,26 +107,17 @@ public final class LeaderGate {
         return isLeading() ? Optional.of(self) : leaderId.filter(_ -> current);
     }
 
-    /** Returns true if a client must attach elsewhere. {@code lost} is the address of the router that it lost, or empty. */
-    boolean redirects(String lost) {
-        return stopping || (!allServe && !isLeading() && knowsOtherLeader(lost));
-    }
-
-    private boolean knowsOtherLeader(String lost) {
-        return otherLeader.get().filter(address -> !address.equals(lost)).isPresent();
-    }
-
     /**
-     * Runs the task once a leader other than {@code lost} is known, either immediately or later on another thread. The task also runs
+     * Runs the task once a leader is known, either immediately or later on another thread. The task also runs
      * after {@value #WAIT_NANOS} ns, or if {@value #WAITING_MAX} tasks are already waiting. It must not block.
      */
-    public void whenDecided(String lost, Runnable task) {
-        when(() -> isLeading() || knowsOtherLeader(lost), task);
+    public void whenDecided(Runnable task) {
+        when(() -> isLeading() || otherLeader.get().isPresent(), task);
     }
 
-    /** Like {@link #whenDecided}, but waits until this router serves or redirects clients. */
-    void whenServingOrRedirecting(String lost, Runnable task) {
-        when(() -> isServing() || redirects(lost), task);
+    /** Like {@link #whenDecided}, but waits until this router serves or stops. */
+    void whenServingOrStopping(Runnable task) {
+        when(() -> isServing() || stopping, task);
     }
 
     private void when(BooleanSupplier isDue, Runnable task) {

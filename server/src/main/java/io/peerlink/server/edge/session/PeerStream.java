@@ -63,7 +63,6 @@ public final class PeerStream implements SessionCallbacks {
     private boolean registered;
     private int unattachedPings;
     private volatile long turn;
-    private volatile String lostLeader = "";
     private volatile String agent = "";
 
     /** Starts the attach timeout and requests the first frame. */
@@ -132,7 +131,6 @@ public final class PeerStream implements SessionCallbacks {
                     .build());
             return;
         }
-        lostLeader = hello.getLostLeader();
         agent = AgentLog.sanitize(hello.getAgent());
         LeaderGate gate = context.leadership();
         if (gate.isServing()
@@ -149,7 +147,7 @@ public final class PeerStream implements SessionCallbacks {
     }
 
     private void challenge(StreamState now, String name) {
-        if (context.leadership().redirects(lostLeader)) {
+        if (context.leadership().isStopping()) {
             redirect();
             return;
         }
@@ -232,7 +230,7 @@ public final class PeerStream implements SessionCallbacks {
             return;
         }
         if (transition(proving, new StreamState.AwaitingLeader(proof.name(), attach))) {
-            context.leadership().whenServingOrRedirecting(lostLeader, onDecided);
+            context.leadership().whenServingOrStopping(onDecided);
         }
     }
 
@@ -372,8 +370,6 @@ public final class PeerStream implements SessionCallbacks {
     private Attached attachedFrame(Outcome.SessionOpened opened, Principal caller, String token) {
         var limits = context.config().limits();
         String self = context.config().routerId();
-        // Before log format 15, the leader logs only its own attaches.
-        boolean proposed = !opened.leader().isEmpty();
         return Attached.newBuilder()
                 .setName(caller.peer())
                 .addAllScopes(Scope.names(caller.scopes()))
@@ -383,8 +379,8 @@ public final class PeerStream implements SessionCallbacks {
                 .setHead(opened.head())
                 .setEpoch(opened.epoch())
                 .setSessionToken(token)
-                .setTerm(proposed ? opened.term() : context.leadership().term())
-                .setRouterId(proposed ? opened.leader() : self)
+                .setTerm(opened.term())
+                .setRouterId(opened.leader())
                 .setServingRouterId(self)
                 .setBodyBytesMax(limits.bodyBytes())
                 .setUnsettledRequestsMax(limits.unsettledRequests())

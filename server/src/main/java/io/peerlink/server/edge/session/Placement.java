@@ -46,7 +46,7 @@ public final class Placement {
                 accepting.stream().filter(redirecting.negate()).toList();
         long total = own.getSessions()
                 + sharing.stream().mapToLong(LinkStatus::getSessions).sum();
-        alone = others.stream().noneMatch(router -> router.getAcceptsSessions() || router.hasFreeSlots());
+        alone = others.stream().noneMatch(LinkStatus::hasFreeSlots);
         othersAccept = !accepting.isEmpty();
         full = own.hasFreeSlots() && own.getFreeSlots() == 0;
         crowded = total >= CROWD_SESSIONS;
@@ -71,12 +71,12 @@ public final class Placement {
         return routers.stream().filter(counted).mapToLong(Placement::roomOf).sum();
     }
 
-    /** A router whose disk is low would refuse the messages of its sessions. One that reports no slots is assumed to have room. */
+    /** A router whose disk is low would refuse the messages of its sessions. */
     private static long roomOf(LinkStatus router) {
         if (!router.getAcceptsSessions() || router.getDiskLow()) {
             return 0;
         }
-        return router.hasFreeSlots() ? router.getFreeSlots() : Integer.MAX_VALUE;
+        return router.getFreeSlots();
     }
 
     /** Returns true if another router is known to have a free slot. */

@@ -77,10 +77,6 @@ final class PresenceTable {
         return peers;
     }
 
-    synchronized void forgetLastSeen() {
-        lastSeen.clear();
-    }
-
     synchronized Presence of(String peer) {
         Presence.Builder presence = Presence.newBuilder().setPeer(peer);
         Long seenMs = lastSeen.get(peer);

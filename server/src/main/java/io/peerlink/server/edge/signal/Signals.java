@@ -115,11 +115,6 @@ public final class Signals {
         presence.local.disconnect(peer, clockMs.getAsLong());
     }
 
-    /** Clears the last-seen times. A new leader calls it if routers exchange no presence, because another leader may have seen the peers. */
-    public void forgetLastSeen() {
-        presence.local.forgetLastSeen();
-    }
-
     /** Returns the presence even if the peer hides it. For operators only. */
     public Presence unfilteredPresence(String peer) {
         return presence.of(peer);

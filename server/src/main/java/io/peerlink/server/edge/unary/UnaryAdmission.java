@@ -48,32 +48,22 @@ public final class UnaryAdmission {
         this.mapper = mapper;
     }
 
-    public boolean hasFormat(int format) {
-        return clusterFormat.inForce() >= format;
-    }
-
-    /** Throws {@code UPGRADE_PENDING} unless this log format is in force. */
-    public void requireFormat(int format) {
-        requireFormat(clusterFormat, format);
-    }
-
-    /** Like {@link #requireFormat(int)}, but computes the format only if the cluster does not have the newest. */
+    /** Throws {@code UPGRADE_PENDING} unless the format is in force. Computes it only if the cluster does not have the newest. */
     public void requireFormat(IntSupplier format) {
         if (clusterFormat.inForce() < Formats.NEWEST) {
-            requireFormat(format.getAsInt());
+            requireFormat(clusterFormat, format.getAsInt());
         }
     }
 
-    /** Like {@link #requireFormat(int)}, for callers that need no other admission check. */
+    /** Like {@link #requireFormat(IntSupplier)}, for callers that need no other admission check. */
     public static void requireFormat(ClusterFormat cluster, int format) {
         if (cluster.inForce() < format) {
             throw new RouterException(ErrorMapper.upgradePending(format, cluster));
         }
     }
 
-    /** Checks the cluster format, and that the log has room for this source. */
+    /** Checks that the log has room for this source. */
     private void requireRoom(String source) {
-        requireFormat(Formats.TOKENS_AND_HEADERS);
         if (!batcher.hasRoom(source)) {
             throw new RouterException(
                     ErrorCode.OVERLOADED,

@@ -194,7 +194,7 @@ public final class LeaderWatch implements AutoCloseable {
 
     /** Sleeps until two polls before the deadline. A pause of this process would go unnoticed during a long sleep, but not between polls. */
     private static int sleepMs(Duration untilDeadline) {
-        return (int) Math.clamp(untilDeadline.toMillis() - 2 * POLL_MS, POLL_MS, SLEEP_MS_MAX);
+        return Math.clamp(untilDeadline.toMillis() - 2 * POLL_MS, POLL_MS, SLEEP_MS_MAX);
     }
 
     private void campaignIfSilent(Followed followed, long silentNanos) {

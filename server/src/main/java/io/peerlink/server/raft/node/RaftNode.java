@@ -321,6 +321,11 @@ public final class RaftNode implements LocalReplica, Routers, AutoCloseable {
         return stateMachine.appliedState().clockMs();
     }
 
+    /** Returns the cluster format as of the last applied entry. Never blocks. */
+    public int appliedFormat() {
+        return stateMachine.appliedState().clusterFormat();
+    }
+
     /** Returns the counters since startup. */
     public RaftCounts counts() {
         return stateMachine.counts();

@@ -7,7 +7,7 @@ import org.apache.ratis.thirdparty.com.google.protobuf.UnknownFieldSet;
 
 /**
  * Carries the stamps of a {@link HistoryCheck} in Raft requests. Ratis has no way to add a gRPC header, so a stamp is an unknown field of
- * the request's envelope. Routers before version 0.7.0 ignore it.
+ * the request's envelope.
  */
 public final class RequestStamps {
     /** Far above the field numbers that Ratis uses. */

@@ -24,9 +24,7 @@ public interface Tunnel {
         /** It failed or was aborted. The other router may have received any of the messages. */
         BROKEN,
         /** The other router received nothing, because there was no connection to it. */
-        UNSENT,
-        /** The other router ignored it, because its version has no tunnels. */
-        UNSUPPORTED
+        UNSENT
     }
 
     /** Receives a tunnel's events one at a time, usually on a network thread. It must not block. */

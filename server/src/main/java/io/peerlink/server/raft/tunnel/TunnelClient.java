@@ -196,8 +196,7 @@ public final class TunnelClient implements Tunnel.Dialer, AutoCloseable {
             ended = true;
             return switch (status.getCode()) {
                 case OK -> End.COMPLETED;
-                case FAILED_PRECONDITION -> End.UNSENT;
-                case UNIMPLEMENTED -> End.UNSUPPORTED;
+                case FAILED_PRECONDITION, UNIMPLEMENTED -> End.UNSENT;
                 default -> unsent == null ? End.BROKEN : End.UNSENT;
             };
         }

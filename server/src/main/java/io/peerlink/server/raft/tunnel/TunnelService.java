@@ -21,11 +21,11 @@ import org.jspecify.annotations.Nullable;
 public final class TunnelService {
     public static final String NAME = "peerlink.relay.v1.Relay";
 
-    /** The Raft id of the router that a tunnel is for. Routers before 0.4.0 neither send nor check it. */
+    /** The Raft id of the router that a tunnel is for. */
     public static final Metadata.Key<byte[]> TARGET =
             Metadata.Key.of("peerlink-target-bin", Metadata.BINARY_BYTE_MARSHALLER);
 
-    /** The stamp of the caller's history. Routers before version 0.7.0 omit it. */
+    /** The stamp of the caller's history. */
     public static final Metadata.Key<byte[]> HISTORY =
             Metadata.Key.of("peerlink-history-bin", Metadata.BINARY_BYTE_MARSHALLER);
 
@@ -50,7 +50,7 @@ public final class TunnelService {
                         .addMethod(METHOD, (call, headers) -> start(call))
                         .build())
                 .callExecutor(new DirectForTunnels())
-                // Releases the sessions of a router that froze or was cut off.
+                // Releases the calls of a router that froze or was cut off.
                 .keepAliveTime(KEEP_ALIVE_SECONDS, TimeUnit.SECONDS)
                 .keepAliveTimeout(KEEP_ALIVE_SECONDS, TimeUnit.SECONDS)
                 .permitKeepAliveTime(KEEP_ALIVE_MIN_SECONDS, TimeUnit.SECONDS)

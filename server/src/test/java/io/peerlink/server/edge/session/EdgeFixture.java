@@ -85,7 +85,7 @@ public abstract class EdgeFixture {
     final LeaderGate leadership = new LeaderGate(otherLeader::get, () -> 0L);
     final RecordedTransport client = new RecordedTransport();
     final FrameMapper mapper = new FrameMapper(config, () -> false, () -> 0);
-    final AtomicInteger appliedFormat = new AtomicInteger(Formats.BASELINE);
+    final AtomicInteger appliedFormat = new AtomicInteger(Formats.NEWEST);
     final ClusterFormat format = new ClusterFormat(appliedFormat::get);
     final EdgeContext context = new EdgeContext(
             config,
@@ -126,7 +126,6 @@ public abstract class EdgeFixture {
             context.clock(),
             writes,
             leadership,
-            format,
             config.access().registration(),
             Runnable::run);
 

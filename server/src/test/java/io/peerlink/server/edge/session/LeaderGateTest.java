@@ -16,39 +16,28 @@ final class LeaderGateTest {
 
     @Test
     void runsWaitingTaskWhenThisRouterBecomesLeader() {
-        leadership.whenDecided("", runs::incrementAndGet);
+        leadership.whenDecided(runs::incrementAndGet);
         leadership.check();
         assertThat(runs).as("there is no leader yet").hasValue(0);
         leadership.gained(3);
         leadership.check();
         assertThat(runs).hasValue(1);
-        leadership.whenDecided("", runs::incrementAndGet);
+        leadership.whenDecided(runs::incrementAndGet);
         assertThat(runs).as("at once").hasValue(2);
     }
 
     @Test
     void runsWaitingTaskWhenAnotherLeaderIsKnown() {
-        leadership.whenDecided("", runs::incrementAndGet);
+        leadership.whenDecided(runs::incrementAndGet);
         other.set(Optional.of("10.0.0.2:7401"));
         leadership.check();
-        leadership.check();
-        assertThat(runs).hasValue(1);
-    }
-
-    @Test
-    void keepsWaitingWhileOnlyTheLostLeaderIsKnown() {
-        other.set(Optional.of("10.0.0.2:7401"));
-        leadership.whenDecided("10.0.0.2:7401", runs::incrementAndGet);
-        leadership.check();
-        assertThat(runs).as("the known leader is the lost one").hasValue(0);
-        other.set(Optional.of("10.0.0.3:7401"));
         leadership.check();
         assertThat(runs).hasValue(1);
     }
 
     @Test
     void runsWaitingTaskAfterTimeout() {
-        leadership.whenDecided("", runs::incrementAndGet);
+        leadership.whenDecided(runs::incrementAndGet);
         now.addAndGet(1_000_000_000);
         leadership.check();
         assertThat(runs).hasValue(0);
@@ -60,7 +49,7 @@ final class LeaderGateTest {
     @Test
     void doesNotRunCancelledTask() {
         Runnable task = runs::incrementAndGet;
-        leadership.whenDecided("", task);
+        leadership.whenDecided(task);
         leadership.forget(task);
         leadership.gained(3);
         assertThat(runs).hasValue(0);

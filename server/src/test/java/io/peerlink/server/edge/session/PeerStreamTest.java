@@ -107,7 +107,7 @@ final class PeerStreamTest extends EdgeFixture {
                 .extracting(Command::getKindCase)
                 .containsExactly(Command.KindCase.REGISTER_PEER, Command.KindCase.OPEN_SESSION);
 
-        log.answer(new Outcome.Registered(true), new Outcome.SessionOpened(3, 0, 0, 0, 0));
+        log.answer(new Outcome.Registered(true), new Outcome.SessionOpened(3, 0, 0, 0, 0, "n1", 7));
 
         await().until(() -> client.sent.size() == 2);
         Attached attached = client.sent.get(1).getAttached();
@@ -150,7 +150,7 @@ final class PeerStreamTest extends EdgeFixture {
     void refusedRegistrationSendsOnlyTheError() throws Exception {
         attachToALeader();
         // The real state machine would also refuse the second command.
-        log.answer(new Outcome.Refused(Rejection.NAME_TAKEN), new Outcome.SessionOpened(3, 0, 0, 0, 0));
+        log.answer(new Outcome.Refused(Rejection.NAME_TAKEN), new Outcome.SessionOpened(3, 0, 0, 0, 0, "n1", 7));
         awaitReplies();
 
         assertThat(client.ended).isDone();
@@ -171,43 +171,24 @@ final class PeerStreamTest extends EdgeFixture {
         leadership.gained(7);
 
         assertThat(batcher.appendNext()).isTrue();
-        log.answer(new Outcome.Registered(true), new Outcome.SessionOpened(3, 0, 0, 0, 0));
+        log.answer(new Outcome.Registered(true), new Outcome.SessionOpened(3, 0, 0, 0, 0, "n1", 7));
         await().until(() -> client.sent.size() == 2);
         assertThat(client.sent.get(1).getAttached().getTerm()).isEqualTo(7);
     }
 
     @Test
-    void redirectsIfAnotherRouterWinsElection() throws Exception {
+    void aRouterThatStopsRedirectsTheWaitingAttach() throws Exception {
         hello();
         register();
 
         otherLeader.set(Optional.of("10.0.0.2:7401"));
+        leadership.stop();
         leadership.check();
 
         assertThat(errors().get(0).getCode()).isEqualTo(ErrorCode.NOT_LEADER);
         assertThat(errors().get(0).getLeaderAddress()).isEqualTo("10.0.0.2:7401");
         assertThat(client.ended).isDone();
         assertThat(batcher.appendNext()).isFalse();
-    }
-
-    @Test
-    void doesNotRedirectToLostLeader() throws Exception {
-        otherLeader.set(Optional.of("10.0.0.2:7401"));
-        stream.onFrame(ClientFrame.newBuilder()
-                .setHello(Hello.newBuilder()
-                        .setProtocolVersion(1)
-                        .setName("alice")
-                        .setLostLeader("10.0.0.2:7401"))
-                .build());
-        assertThat(client.sent.get(0).getChallenge().getUndecided()).isTrue();
-        register();
-        leadership.check();
-        assertThat(errors()).isEmpty();
-
-        otherLeader.set(Optional.of("10.0.0.3:7401"));
-        leadership.check();
-
-        assertThat(errors().get(0).getLeaderAddress()).isEqualTo("10.0.0.3:7401");
     }
 
     /** Starts an attach from an address that has used up its registration burst. */
@@ -329,21 +310,11 @@ final class PeerStreamTest extends EdgeFixture {
     }
 
     @Test
-    void followerRedirectsWithoutChallenge() {
-        otherLeader.set(Optional.of("10.0.0.2:7401"));
-
-        hello();
-
-        assertThat(client.sent).extracting(RouterFrame::getKindCase).containsExactly(RouterFrame.KindCase.ERROR);
-        assertThat(errors().get(0).getCode()).isEqualTo(ErrorCode.NOT_LEADER);
-    }
-
-    @Test
     void revocationBeforeTheOutcomeOfTheAttachEndsTheStream() throws Exception {
         attachToALeader();
 
         context.sessions().end(Effect.AccessEnded.ofPeer("alice", 0, Rejection.WRONG_KEY));
-        log.answer(new Outcome.Registered(true), new Outcome.SessionOpened(3, 0, 0, 0, 0));
+        log.answer(new Outcome.Registered(true), new Outcome.SessionOpened(3, 0, 0, 0, 0, "n1", 7));
         awaitReplies();
 
         assertThat(client.sent)
@@ -380,13 +351,13 @@ final class PeerStreamTest extends EdgeFixture {
     @Test
     void aSessionResumesOnAFullRouterInItsOwnSlot() throws Exception {
         attachToALeader();
-        log.answer(new Outcome.Registered(true), new Outcome.SessionOpened(3, 0, 0, 0, 0));
+        log.answer(new Outcome.Registered(true), new Outcome.SessionOpened(3, 0, 0, 0, 0, "n1", 7));
         await().until(() -> client.sent.size() == 2);
 
         RecordedTransport resumed = attachAnother(3);
         assertThat(resumed.ended).isNotDone();
         await().until(batcher::appendNext);
-        log.answer(new Outcome.Registered(false), new Outcome.SessionOpened(3, 0, 0, 0, 0));
+        log.answer(new Outcome.Registered(false), new Outcome.SessionOpened(3, 0, 0, 0, 0, "n1", 7));
 
         await().until(() -> resumed.sent.size() == 2);
         assertThat(resumed.sent.get(1).hasAttached()).isTrue();
@@ -407,7 +378,7 @@ final class PeerStreamTest extends EdgeFixture {
     @Test
     void aFailedBarrierDoesNotReportASessionTokenAsUnknown() throws Exception {
         attachToALeader();
-        log.answer(new Outcome.Registered(true), new Outcome.SessionOpened(3, 0, 0, 0, 0));
+        log.answer(new Outcome.Registered(true), new Outcome.SessionOpened(3, 0, 0, 0, 0, "n1", 7));
         await().until(() -> client.sent.size() == 2);
         LinearizableReads noLeader = new LinearizableReads() {
             @Override
@@ -443,13 +414,13 @@ final class PeerStreamTest extends EdgeFixture {
     @Test
     void everyEndOfAnAttachASessionOrAPollReturnsItsSlot() throws Exception {
         attachToALeader();
-        log.answer(new Outcome.Refused(Rejection.NAME_TAKEN), new Outcome.SessionOpened(3, 0, 0, 0, 0));
+        log.answer(new Outcome.Refused(Rejection.NAME_TAKEN), new Outcome.SessionOpened(3, 0, 0, 0, 0, "n1", 7));
         awaitReplies();
         assertThat(context.sessions().freeSlots()).isOne();
 
         RecordedTransport drained = attachAnother(0);
         await().until(batcher::appendNext);
-        log.answer(new Outcome.Registered(true), new Outcome.SessionOpened(4, 0, 0, 0, 0));
+        log.answer(new Outcome.Registered(true), new Outcome.SessionOpened(4, 0, 0, 0, 0, "n1", 7));
         await().until(() -> drained.sent.size() == 2);
         assertThat(context.sessions().freeSlots()).isZero();
         context.sessions().goAway("the router is shutting down", Optional.empty());

@@ -9,6 +9,7 @@ public final class Statuses {
     public static LinkStatus voter(int sessions) {
         return LinkStatus.newBuilder()
                 .setAcceptsSessions(true)
+                .setFreeSlots(1_000_000)
                 .setSessions(sessions)
                 .build();
     }

@@ -2,7 +2,6 @@ package io.peerlink.server.edge.signal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.peerlink.protocol.v1.PresenceState;
 import org.junit.jupiter.api.Test;
 
 final class PresenceTableTest {
@@ -24,7 +23,5 @@ final class PresenceTableTest {
 
         assertThat(table.expire(75_000)).containsExactly("ann");
         assertThat(table.of("ann").getLastSeenMs()).isEqualTo(70_000);
-        table.forgetLastSeen();
-        assertThat(table.of("ann").getState()).isEqualTo(PresenceState.PRESENCE_UNKNOWN);
     }
 }

@@ -14,6 +14,7 @@ import io.peerlink.server.raft.MembershipOutcome;
 import io.peerlink.server.raft.RaftObserver;
 import io.peerlink.server.raft.RouterStatus.Member;
 import io.peerlink.server.raft.Stubs;
+import io.peerlink.server.raft.transport.RequestStamps;
 import io.peerlink.statemachine.Formats;
 import io.peerlink.statemachine.LogPosition;
 import io.peerlink.statemachine.snapshot.Checkpoint;
@@ -98,7 +99,7 @@ final class CheckpointTransferTest {
         assertThat(receiver.newestCheckpoint()).isEmpty();
     }
 
-    /** The sender is Ratis' own, as on a leader of version 0.4.0. It does not verify what it reads. */
+    /** The sender is Ratis' own, which does not verify what it reads. */
     @Test
     void theReceiverRefusesADamagedCheckpoint() throws IOException {
         Checkpoint checkpoint = found(1).newestCheckpoint().orElseThrow();
@@ -144,7 +145,11 @@ final class CheckpointTransferTest {
                 position.term(),
                 position.index());
         RaftServer.Division leader = nodes.get(0).division();
-        SenderRequests.of(leader, receiver.division().getId(), files).forEach(stream::onNext);
+        SenderRequests.of(leader, receiver.division().getId(), files)
+                .forEach(request -> stream.onNext(request.toBuilder()
+                        .setServerRequest(RequestStamps.add(
+                                request.getServerRequest(), nodes.get(0).history()))
+                        .build()));
         stream.onCompleted();
         return ended.whenComplete((done, failure) -> channel.shutdownNow());
     }

@@ -12,6 +12,7 @@ import io.peerlink.server.raft.FatalFault;
 import io.peerlink.server.raft.RaftObserver;
 import io.peerlink.server.raft.Stubs;
 import io.peerlink.server.raft.transport.RaftMembers;
+import io.peerlink.server.raft.transport.RequestStamps;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
@@ -120,11 +121,14 @@ final class LogTruncationTest {
     /** Sends the entries on a new stream. The entry before them has term 1. */
     private CompletableFuture<AppendEntriesReplyProto> append(long term, long first, long last) {
         AppendEntriesRequestProto.Builder request = AppendEntriesRequestProto.newBuilder()
-                .setServerRequest(RaftRpcRequestProto.newBuilder()
-                        .setRequestorId(RaftPeerId.valueOf("leader").toByteString())
-                        .setReplyId(RaftPeerId.valueOf(FOLLOWER).toByteString())
-                        .setRaftGroupId(ProtoUtils.toRaftGroupIdProtoBuilder(
-                                RaftMembers.group(config).getGroupId())))
+                .setServerRequest(RequestStamps.add(
+                        RaftRpcRequestProto.newBuilder()
+                                .setRequestorId(RaftPeerId.valueOf("leader").toByteString())
+                                .setReplyId(RaftPeerId.valueOf(FOLLOWER).toByteString())
+                                .setRaftGroupId(ProtoUtils.toRaftGroupIdProtoBuilder(
+                                        RaftMembers.group(config).getGroupId()))
+                                .build(),
+                        Stubs.history("leader")))
                 .setLeaderTerm(term)
                 .setLeaderCommit(-1);
         if (first > 0) {

@@ -47,7 +47,6 @@ final class CatchUpTrackerTest {
         assertThat(tracker.targetIndex()).isZero();
     }
 
-    /** A leader before 0.4.0 sends nothing else during a transfer. */
     @Test
     void aChunkOfACheckpointSetsTheTarget() {
         InstallSnapshotRequestProto.Builder chunk =

@@ -26,7 +26,7 @@ final class TargetIdInterceptorTest {
     @Test
     void deliversARequestForThisRouter() {
         RequestVoteRequestProto vote =
-                RequestVoteRequestProto.newBuilder().setServerRequest(to("n1")).build();
+                RequestVoteRequestProto.newBuilder().setServerRequest(stamped()).build();
 
         receive(vote);
 
@@ -53,7 +53,7 @@ final class TargetIdInterceptorTest {
     @Test
     void refusesARequestOfAnUntrustedSender() {
         receive(RequestVoteRequestProto.newBuilder()
-                .setServerRequest(to("n1").toBuilder()
+                .setServerRequest(stamped().toBuilder()
                         .setRequestorId(RaftPeerId.valueOf("old").toByteString()))
                 .build());
 
@@ -75,6 +75,10 @@ final class TargetIdInterceptorTest {
         votes.forEach(this::receive);
         assertThat(delivered).containsExactly(votes.get(0));
         assertThat(refusals).containsExactly(Status.Code.FAILED_PRECONDITION, Status.Code.FAILED_PRECONDITION);
+    }
+
+    private static RaftRpcRequestProto stamped() {
+        return RequestStamps.add(to("n1"), Stubs.history("n2"));
     }
 
     private static RaftRpcRequestProto to(String router) {

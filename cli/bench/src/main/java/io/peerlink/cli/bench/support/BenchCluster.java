@@ -115,7 +115,7 @@ public final class BenchCluster implements AutoCloseable {
                 "all routers to be ready",
                 timeout,
                 () -> cluster.routers().stream().allMatch(cluster::canElect));
-        // Until then, a follower relays sessions, and it ends them afterwards.
+        // Until then, the routers refuse the newest requests.
         Polling.until(
                 "the newest log format",
                 timeout,

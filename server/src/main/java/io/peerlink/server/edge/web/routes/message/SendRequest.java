@@ -9,7 +9,6 @@ import io.peerlink.protocol.v1.SubmitRequest;
 import io.peerlink.server.edge.web.http.Exchange;
 import io.peerlink.server.edge.web.http.Parameters;
 import io.peerlink.server.edge.web.http.Problem;
-import io.peerlink.statemachine.Formats;
 import io.peerlink.text.BodyCharset;
 import io.vertx.core.MultiMap;
 import java.nio.charset.StandardCharsets;
@@ -46,8 +45,7 @@ public final class SendRequest {
                 .setOrderKey(query.text("order_key").orElse(""))
                 .setThread(query.number("thread").orElse(0L))
                 .addAllMentions(query.list("mentions"))
-                // An older leader would count the field as content for an idempotency key.
-                .setNeedsRecipients(awaited && exchange.services().api().clusterFormat() >= Formats.VERSION_0_7)
+                .setNeedsRecipients(awaited)
                 .addAllHeaders(headers(exchange.request().headers()));
         if (query.text("order_key").filter(String::isEmpty).isPresent()) {
             throw Problem.badRequest("order_key is empty", "give it a value, or omit it");

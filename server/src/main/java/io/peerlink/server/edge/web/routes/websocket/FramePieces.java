@@ -12,7 +12,6 @@ final class FramePieces {
     /** A piece of this size takes half a second at 64 kbit/s. */
     private static final int CHARACTERS_MAX = 4096;
 
-    /** The request is part of the agent, because routers of release 0.2.0 refuse unknown fields and parameters. */
     private static final String AGENT_SUFFIX = " pieces/1";
 
     private FramePieces() {}
@@ -23,7 +22,7 @@ final class FramePieces {
 
     /**
      * Splits a frame. The last piece starts with "." and the others with "+". A short frame is unchanged, except for {@code Attached},
-     * whose prefix confirms that this router supports pieces.
+     * whose prefix tells a JavaScript client of version 0.8.0 that this router supports pieces.
      */
     static List<String> split(String json, boolean attached) {
         if (json.length() <= CHARACTERS_MAX && !attached) {

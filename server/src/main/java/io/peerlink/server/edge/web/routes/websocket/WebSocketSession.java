@@ -33,7 +33,6 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
@@ -75,8 +74,7 @@ public final class WebSocketSession implements SessionTransport {
     private final SessionCallbacks listener;
     private ByteString partial = ByteString.EMPTY;
     private int requested;
-    /** The name in Hello, which may be empty; null until then. */
-    private @Nullable String name;
+    private boolean greeted;
 
     private boolean attached;
     private boolean ended;
@@ -227,8 +225,8 @@ public final class WebSocketSession implements SessionTransport {
             if (frame.hasPing() || (frame.hasHello() && FramePieces.areRequestedBy(frame.getHello()))) {
                 connection.onSilence(limits.silenceBeforePing(), this::ping);
             }
-            if (frame.hasHello() && name == null) {
-                name = frame.getHello().getName().toLowerCase(Locale.ROOT);
+            if (frame.hasHello() && !greeted) {
+                greeted = true;
                 splitsFrames = FramePieces.areRequestedBy(frame.getHello());
                 // Redirects name gRPC addresses, which a WebSocket client cannot use.
                 return Optional.of(frame.toBuilder()
@@ -289,8 +287,7 @@ public final class WebSocketSession implements SessionTransport {
         connection.execute(() -> {
             if (attaches) {
                 attached = true;
-                // An older leader reports no name, but requires one in Hello.
-                connection.authenticated(attachedName.isEmpty() ? Objects.requireNonNull(name) : attachedName);
+                connection.authenticated(attachedName);
             }
             if (!ended) {
                 closeStatus = status;
