@@ -1,6 +1,5 @@
 package io.peerlink.client;
 
-import io.peerlink.client.outbox.RecentRequests;
 import io.peerlink.client.session.GroupMapper;
 import io.peerlink.client.session.Queries;
 import io.peerlink.client.session.Rpc;
@@ -153,8 +152,8 @@ public final class BackEnd {
     }
 
     /**
-     * Returns the users that a managed {@linkplain GroupSettings#asPair room for two} has ever had. The list is empty for another group, and
-     * before version 0.8.0. Fails with UNKNOWN_NAME.
+     * Returns the users that a managed {@linkplain GroupSettings#asPair room for two} has ever had. The list is empty for another group.
+     * Fails with UNKNOWN_NAME.
      */
     public CompletableFuture<List<String>> pairUsers(String group) {
         return queries.call(
@@ -165,7 +164,7 @@ public final class BackEnd {
 
     /**
      * Gives places of a room for two to users without making them members, so that no third user can join. It creates the room if needed. Fails
-     * with UNKNOWN_NAME, GROUP_FULL, or with UPGRADE_PENDING before version 0.8.0.
+     * with UNKNOWN_NAME or GROUP_FULL.
      *
      * @param users up to two of the issuer's existing users, each by its subject or by its peer name
      */
@@ -183,7 +182,7 @@ public final class BackEnd {
                 .thenApply(GroupMapper::result);
     }
 
-    /** Returns the peers that are banned from a managed group, by name. Fails with UNKNOWN_NAME, or with UPGRADE_PENDING before version 0.7.0. */
+    /** Returns the peers that are banned from a managed group, by name. Fails with UNKNOWN_NAME. */
     public CompletableFuture<List<String>> bans(String group) {
         return Reads.bans(queries, issuer, group);
     }
@@ -206,20 +205,7 @@ public final class BackEnd {
      */
     public record Retention(Duration byDefault, Duration max) {}
 
-    /**
-     * Returns true if anybody can register a name and then join the issuer's public groups. Only routers of version 0.8.0 report that.
-     */
-    public CompletableFuture<Boolean> isOpenToStrangers() {
-        return queries.call(
-                        Rpc.LIST_MANAGED_GROUPS,
-                        ListManagedGroupsRequest.newBuilder()
-                                .setIssuer(issuer)
-                                .setPageSize(1)
-                                .build())
-                .thenApply(page -> page.getOpenToStrangers());
-    }
-
-    /** Returns the routers' limits on the retention. Routers before version 0.6.0 cause UPGRADE_PENDING. */
+    /** Returns the routers' limits on the retention. */
     public CompletableFuture<Retention> retention() {
         return queries.call(
                         Rpc.LIST_MANAGED_GROUPS,
@@ -227,14 +213,8 @@ public final class BackEnd {
                                 .setIssuer(issuer)
                                 .setPageSize(1)
                                 .build())
-                .thenApply(page -> {
-                    if (page.getDefaultRetentionMs() == 0) {
-                        throw RecentRequests.upgradePending();
-                    }
-                    return new Retention(
-                            Duration.ofMillis(page.getDefaultRetentionMs()),
-                            Duration.ofMillis(page.getMaxRetentionMs()));
-                });
+                .thenApply(page -> new Retention(
+                        Duration.ofMillis(page.getDefaultRetentionMs()), Duration.ofMillis(page.getMaxRetentionMs())));
     }
 
     /**
@@ -274,8 +254,7 @@ public final class BackEnd {
     }
 
     /**
-     * Lists who reacted in a managed group, by message and name. A page with fewer than {@code limit} entries is the last one. It and the next two
-     * methods need routers of version 0.7.0.
+     * Lists who reacted in a managed group, by message and name. A page with fewer than {@code limit} entries is the last one.
      *
      * @param sequence the first message to list
      * @param afterPeer continues that message after this name; empty for all its entries

@@ -112,9 +112,7 @@ public final class Chat {
                 summary.getUnreadMentions(),
                 summary.getChannel(),
                 Optional.of(summary.getPairedWith()).filter(peer -> !peer.isEmpty()),
-                summary.getFirstUnread() > 0
-                        ? summary.getFirstUnread()
-                        : Conversation.afterReadMark(summary.getReadUpToSequence(), summary.getUnread()));
+                summary.getFirstUnread());
     }
 
     /** Returns the operations on the threads that this peer follows. */
@@ -158,7 +156,7 @@ public final class Chat {
 
     /**
      * Like {@link #edit(MessageId, byte[], String)}, but the routers ignore the edit unless its version is above the message's. A late request
-     * therefore cannot undo a newer edit. Routers before version 0.6.0 cause UPGRADE_PENDING.
+     * therefore cannot undo a newer edit.
      *
      * @param version from 1 to 2<sup>53</sup> - 1, such as a counter or the time in milliseconds
      * @return the message's {@link HistoryMessage#version} afterwards, which is higher than this one if a newer edit came first
@@ -311,7 +309,7 @@ public final class Chat {
 
     /** Hides this peer's presence and typing from all other peers, or shows them again. */
     public CompletableFuture<Void> hidePresence(boolean hidden) {
-        return client.submitWhenSupported(Request.newBuilder()
+        return client.submit(Request.newBuilder()
                 .setHidePresence(HidePresence.newBuilder().setHidden(hidden))
                 .build());
     }
@@ -355,12 +353,12 @@ public final class Chat {
                         "the profile is too large",
                         "Shorten its texts, or use fewer tags.",
                         false))
-                : client.submitWhenSupported(request);
+                : client.submit(request);
     }
 
     /** Removes this peer from the directory. */
     public CompletableFuture<Void> removeProfile() {
-        return client.submitWhenSupported(Request.newBuilder()
+        return client.submit(Request.newBuilder()
                 .setSetProfile(SetProfile.getDefaultInstance())
                 .build());
     }
@@ -397,7 +395,7 @@ public final class Chat {
 
     /**
      * Like {@link #search}, among the members of one of this peer's groups. It also finds unlisted profiles. A page before the last can be short or
-     * empty. Routers before version 0.8.0 cause UPGRADE_PENDING.
+     * empty.
      *
      * @throws IllegalArgumentException if the group's name is empty
      */
@@ -414,8 +412,7 @@ public final class Chat {
     }
 
     /**
-     * Returns the profiles of up to 100 peers in the given order, without those for which {@link #profile} is empty. Routers before version 0.8.0
-     * cause UPGRADE_PENDING.
+     * Returns the profiles of up to 100 peers in the given order, without those for which {@link #profile} is empty.
      */
     public CompletableFuture<List<Profile>> profiles(Collection<String> peers) {
         GetProfilesRequest request = GetProfilesRequest.newBuilder()

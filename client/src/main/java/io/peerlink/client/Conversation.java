@@ -22,8 +22,7 @@ import java.util.Optional;
  * @param unreadMentions the number of unread messages that mention this peer or reply in the thread of its message; {@code unreadIsMinimum} also applies to it
  * @param channel true for a channel, which is also a group
  * @param pairedWith in a room for two, the other user
- * @param firstUnread the sequence of the first message that {@code unread} counts, or 0 if there is none. For a router before release
- *     0.8.0, it is the sequence after the read mark, which can precede this peer's join.
+ * @param firstUnread the sequence of the first message that {@code unread} counts, or 0 if there is none.
  */
 public record Conversation(
         String id,
@@ -42,105 +41,4 @@ public record Conversation(
         long unreadMentions,
         boolean channel,
         Optional<String> pairedWith,
-        long firstUnread) {
-    /** Creates an entry whose first unread message follows the read mark. */
-    public Conversation(
-            String id,
-            String name,
-            boolean group,
-            Instant activeAt,
-            Optional<HistoryMessage> lastMessage,
-            long readUpTo,
-            long unread,
-            boolean unreadIsMinimum,
-            String displayName,
-            String revision,
-            boolean muted,
-            Optional<Instant> mutedUntil,
-            boolean mutedExceptMentions,
-            long unreadMentions,
-            boolean channel,
-            Optional<String> pairedWith) {
-        this(
-                id,
-                name,
-                group,
-                activeAt,
-                lastMessage,
-                readUpTo,
-                unread,
-                unreadIsMinimum,
-                displayName,
-                revision,
-                muted,
-                mutedUntil,
-                mutedExceptMentions,
-                unreadMentions,
-                channel,
-                pairedWith,
-                afterReadMark(readUpTo, unread));
-    }
-
-    /** Creates an entry without mentions, for a conversation that is neither a channel nor a room for two. */
-    public Conversation(
-            String id,
-            String name,
-            boolean group,
-            Instant activeAt,
-            Optional<HistoryMessage> lastMessage,
-            long readUpTo,
-            long unread,
-            boolean unreadIsMinimum,
-            String displayName,
-            String revision,
-            boolean muted,
-            Optional<Instant> mutedUntil) {
-        this(
-                id,
-                name,
-                group,
-                activeAt,
-                lastMessage,
-                readUpTo,
-                unread,
-                unreadIsMinimum,
-                displayName,
-                revision,
-                muted,
-                mutedUntil,
-                false,
-                0,
-                false,
-                Optional.empty());
-    }
-
-    /** Creates an entry without a display name, a revision or a mute. */
-    public Conversation(
-            String id,
-            String name,
-            boolean group,
-            Instant activeAt,
-            Optional<HistoryMessage> lastMessage,
-            long readUpTo,
-            long unread,
-            boolean unreadIsMinimum) {
-        this(
-                id,
-                name,
-                group,
-                activeAt,
-                lastMessage,
-                readUpTo,
-                unread,
-                unreadIsMinimum,
-                "",
-                "",
-                false,
-                Optional.empty());
-    }
-
-    /** Estimates {@link #firstUnread} if the router does not report it. */
-    static long afterReadMark(long readUpTo, long unread) {
-        return unread > 0 ? readUpTo + 1 : 0;
-    }
-}
+        long firstUnread) {}

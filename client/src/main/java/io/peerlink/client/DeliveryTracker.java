@@ -50,12 +50,8 @@ public interface DeliveryTracker {
      * dead letter, with NOT_A_QUEUE if the message is not a job, and otherwise like {@link #delivered}. After the dead letter
      * was retried, call this method again for the new outcome.
      */
-    default CompletableFuture<String> worker() {
-        throw new UnsupportedOperationException("this implementation does not track jobs");
-    }
+    CompletableFuture<String> worker();
 
     /** Returns a snapshot of the known failures, by recipient or worker. */
-    default Map<String, Failure> failures() {
-        return Map.of();
-    }
+    Map<String, Failure> failures();
 }

@@ -47,18 +47,13 @@ public final class Feed {
      * @param groups the changed groups
      * @param cursor the position for the next read, on any router
      * @param more true if another page follows at once
-     * @param erasedUsers the peer names of the issuer's users that were erased. Routers before version 0.7.0 report none.
+     * @param erasedUsers the peer names of the issuer's users that were erased.
      */
     public record Changes(List<Entry> groups, String cursor, boolean more, List<String> erasedUsers) {
         /** Copies the lists. */
         public Changes {
             groups = List.copyOf(groups);
             erasedUsers = List.copyOf(erasedUsers);
-        }
-
-        /** Describes a response without erased users. */
-        public Changes(List<Entry> groups, String cursor, boolean more) {
-            this(groups, cursor, more, List.of());
         }
     }
 

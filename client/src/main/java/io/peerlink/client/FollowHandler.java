@@ -13,7 +13,7 @@ public interface FollowHandler {
 
     /**
      * Reports that one of the issuer's users was erased, so that a copy of its profile can be deleted. The user need not be in any group. The
-     * rules of {@link #onEvent} apply. Routers before version 0.7.0 report none.
+     * rules of {@link #onEvent} apply.
      *
      * @param name the user's peer name
      */

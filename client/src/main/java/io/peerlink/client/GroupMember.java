@@ -10,9 +10,4 @@ import java.time.Instant;
  * @param role its role in the group
  * @param displayName empty if the member has none or blocks this peer. It is not unique.
  */
-public record GroupMember(String peer, Instant since, GroupRole role, String displayName) {
-    /** Describes a member without a display name. */
-    public GroupMember(String peer, Instant since, GroupRole role) {
-        this(peer, since, role, "");
-    }
-}
+public record GroupMember(String peer, Instant since, GroupRole role, String displayName) {}

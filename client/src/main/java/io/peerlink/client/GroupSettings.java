@@ -42,8 +42,7 @@ public final class GroupSettings {
     }
 
     /**
-     * Returns a copy that sets the topic: up to 250 characters without control characters (BAD_REQUEST). An empty one removes it. Routers
-     * before version 0.8.0 cause UPGRADE_PENDING.
+     * Returns a copy that sets the topic: up to 250 characters without control characters (BAD_REQUEST). An empty one removes it.
      */
     public GroupSettings withTopic(String topic) {
         return new GroupSettings(request.toBuilder().setTopic(topic), channel, pair);

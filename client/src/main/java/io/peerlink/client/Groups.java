@@ -46,7 +46,7 @@ public final class Groups {
                                     "Shorten it.",
                                     false));
         }
-        return client.submitWhenSupported(Request.newBuilder()
+        return client.submit(Request.newBuilder()
                 .setCreateGroup(CreateGroup.newBuilder()
                         .setGroup(wanted.getGroup())
                         .setPrivate(wanted.getPrivate())

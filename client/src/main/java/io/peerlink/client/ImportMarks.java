@@ -10,7 +10,7 @@ import java.util.concurrent.CompletableFuture;
 
 /**
  * The routers' record of what imports have applied. An import reads it to distinguish a new value in its file from a later change on the routers.
- * Obtain an instance from {@link BackEnd#importMarks}. The calls fail with UPGRADE_PENDING before version 0.7.0. Thread-safe.
+ * Obtain an instance from {@link BackEnd#importMarks}. Thread-safe.
  */
 public final class ImportMarks {
     private final String issuer;

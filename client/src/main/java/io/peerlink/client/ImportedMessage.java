@@ -53,7 +53,7 @@ public final class ImportedMessage {
         return new ImportedMessage(wire.toBuilder().setInReplyTo(original.toString()));
     }
 
-    /** Returns a copy that is a reply in the thread of an earlier message. It and the next three methods need routers of version 0.7.0. */
+    /** Returns a copy that is a reply in the thread of an earlier message. */
     public ImportedMessage inThread(long root) {
         return new ImportedMessage(wire.toBuilder().setThread(root));
     }

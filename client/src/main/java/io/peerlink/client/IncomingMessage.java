@@ -27,18 +27,14 @@ public interface IncomingMessage {
     Instant sentAt();
 
     /** Returns when the sender last replaced the body before this delivery. A later edit is not delivered; see {@link ChatListener#onChanged}. */
-    default Optional<Instant> editedAt() {
-        return Optional.empty();
-    }
+    Optional<Instant> editedAt();
 
     /**
      * Returns the end of the message's time to live by the leader's clock, or {@link Instant#MAX} if it is unknown. The
      * client does not start the handler after this time. If the time passes while the handler runs, or before the
      * acknowledgement is committed, the sender may see EXPIRED although the message was handled.
      */
-    default Instant expiresAt() {
-        return Instant.MAX;
-    }
+    Instant expiresAt();
 
     /** Returns a copy of the body. For a sealed message that cannot be decrypted, returns the raw bytes. */
     byte[] body();
@@ -53,24 +49,16 @@ public interface IncomingMessage {
     String contentType();
 
     /** Returns the headers in the sender's order. A sealed message that cannot be decrypted has none. */
-    default Map<String, String> headers() {
-        return Map.of();
-    }
+    Map<String, String> headers();
 
     /** Returns the message that this one answers, as the sender states it. */
-    default Optional<MessageId> inReplyTo() {
-        return Optional.empty();
-    }
+    Optional<MessageId> inReplyTo();
 
     /** For a reply in a thread, returns the sequence of the root. */
-    default OptionalLong thread() {
-        return OptionalLong.empty();
-    }
+    OptionalLong thread();
 
     /** Returns the mentioned members in alphabetical order. */
-    default List<String> mentions() {
-        return List.of();
-    }
+    List<String> mentions();
 
     /**
      * Returns the result of decryption and verification. A message that cannot be decrypted is acknowledged like any
@@ -104,23 +92,17 @@ public interface IncomingMessage {
      * Returns true once the routers have reported that the message was cancelled, has expired or has otherwise ended for this peer. Its sender
      * will then not see DELIVERED, so a long handler can stop. In {@link AckMode#MANUAL}, acknowledge it all the same.
      */
-    default boolean hasEnded() {
-        return false;
-    }
+    boolean hasEnded();
 
     /** Returns how many times this client has passed the message to the handler, starting at 1. A new client starts again. */
-    default int attempt() {
-        return 1;
-    }
+    int attempt();
 
     /**
      * Gives up on the message. Its sender sees FAILED with the reason, and the inbox moves on. In {@link AckMode#AUTO}, call it
      * before the handler returns. It does nothing in {@link AckMode#NEVER}, or if the message is already acknowledged or
      * rejected. Routers can read the reason, even for a sealed message.
      */
-    default void reject(String reason) {
-        throw new UnsupportedOperationException("this implementation cannot reject messages");
-    }
+    void reject(String reason);
 
     /** Replies with text. See {@link #reply(byte[], String)}. */
     default SendReceipt reply(String text) {
@@ -135,12 +117,8 @@ public interface IncomingMessage {
      * passes the first one to {@link ErrorListener#failed}. The wait ends with this message or the client, and lasts at most this
      * message's time to live.
      */
-    default SendReceipt reply(byte[] body, String contentType) {
-        throw new UnsupportedOperationException("this implementation cannot reply");
-    }
+    SendReceipt reply(byte[] body, String contentType);
 
     /** Like {@link #reply(byte[], String)}, but throws a temporary refusal if the next try would start later than {@code limit} from now. */
-    default SendReceipt reply(byte[] body, String contentType, Duration limit) {
-        return reply(body, contentType);
-    }
+    SendReceipt reply(byte[] body, String contentType, Duration limit);
 }

@@ -37,9 +37,7 @@ public interface Job {
     Optional<MessageId> inReplyTo();
 
     /** Returns the job's {@linkplain OutgoingMessage#withOrderKey order key}, if it has one. */
-    default Optional<String> orderKey() {
-        return Optional.empty();
-    }
+    Optional<String> orderKey();
 
     /** Returns the number of this attempt across all workers, starting at 1. */
     int attempt();
@@ -63,9 +61,7 @@ public interface Job {
     SendReceipt reply(byte[] body, String contentType);
 
     /** Like {@link #reply(byte[], String)}, but throws a temporary refusal if the next try would start later than {@code limit} from now. */
-    default SendReceipt reply(byte[] body, String contentType, Duration limit) {
-        return reply(body, contentType);
-    }
+    SendReceipt reply(byte[] body, String contentType, Duration limit);
 
     /**
      * Makes the job a dead letter when the handler ends, whether it returns or throws.
@@ -89,22 +85,16 @@ public interface Job {
      *
      * @throws IllegalStateException if the handler has ended, or the job already has a result
      */
-    default void returnToQueue() {
-        retryAfter(Duration.ZERO);
-    }
+    void returnToQueue();
 
     /** Returns true once the handler should stop. See {@link #aborted}. */
-    default boolean isAborted() {
-        return false;
-    }
+    boolean isAborted();
 
     /**
      * Returns a future that completes with the reason when the handler should stop: MESSAGE_CANCELLED, LEASE_LOST, REQUEST_TIMED_OUT after {@link WorkOptions#timeLimit}, or the error that closed the worker or the client. A
      * handler that stops early must throw. The future never completes for a job that ends normally.
      */
-    default CompletableFuture<PeerLinkException> aborted() {
-        return new CompletableFuture<>();
-    }
+    CompletableFuture<PeerLinkException> aborted();
 
     /**
      * Returns a future that completes once the routers have committed this attempt's result. It fails with LEASE_LOST if the

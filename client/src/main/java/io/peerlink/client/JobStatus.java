@@ -23,28 +23,6 @@ public record JobStatus(
         boolean cancelRequested,
         Optional<MessageId> blockedBy,
         Optional<String> orderKey) {
-    /** Creates a status without an order key. */
-    public JobStatus(
-            State state,
-            int attempts,
-            List<Attempt> history,
-            Optional<Instant> until,
-            boolean cancelRequested,
-            Optional<MessageId> blockedBy) {
-        this(state, attempts, history, until, cancelRequested, blockedBy, Optional.empty());
-    }
-
-    /** Creates the status of a job that is not blocked. */
-    public JobStatus(
-            State state, int attempts, List<Attempt> history, Optional<Instant> until, boolean cancelRequested) {
-        this(state, attempts, history, until, cancelRequested, Optional.empty());
-    }
-
-    /** Creates the status of a job whose cancellation was not requested. */
-    public JobStatus(State state, int attempts, List<Attempt> history, Optional<Instant> until) {
-        this(state, attempts, history, until, false);
-    }
-
     /** Copies the list. */
     public JobStatus {
         history = List.copyOf(history);
@@ -107,10 +85,5 @@ public record JobStatus(
             Optional<Instant> endedAt,
             Result result,
             String reason,
-            String instance) {
-        /** Creates an attempt without an instance label. */
-        public Attempt(String worker, Instant startedAt, Optional<Instant> endedAt, Result result, String reason) {
-            this(worker, startedAt, endedAt, result, reason, "");
-        }
-    }
+            String instance) {}
 }

@@ -39,7 +39,7 @@ public final class MessageSearch {
 
     /**
      * Returns one page. The router ends it after about 250 ms, so continue while it has {@link SearchPage#more}. Fails with BAD_QUERY or
-     * SEARCH_DISABLED, and with SEARCH_EXPIRED after a restore. Routers before version 0.8.0 cause UPGRADE_PENDING.
+     * SEARCH_DISABLED, and with SEARCH_EXPIRED after a restore.
      *
      * @param cursor empty for the first page
      * @param limit at most 100; 0 means 20

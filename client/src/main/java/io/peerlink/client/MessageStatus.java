@@ -25,29 +25,6 @@ public record MessageStatus(
         List<RecipientStatus> recipients,
         Optional<JobStatus> job,
         boolean retracted) {
-    /** Creates the status of a message that is not retracted. */
-    public MessageStatus(
-            MessageId id,
-            String sender,
-            LogPlace log,
-            Instant sentAt,
-            Instant expiresAt,
-            List<RecipientStatus> recipients,
-            Optional<JobStatus> job) {
-        this(id, sender, log, sentAt, expiresAt, recipients, job, false);
-    }
-
-    /** Creates the status of a message that is not a job. */
-    public MessageStatus(
-            MessageId id,
-            String sender,
-            LogPlace log,
-            Instant sentAt,
-            Instant expiresAt,
-            List<RecipientStatus> recipients) {
-        this(id, sender, log, sentAt, expiresAt, recipients, Optional.empty());
-    }
-
     /** Copies the list. */
     public MessageStatus {
         recipients = List.copyOf(recipients);
@@ -89,10 +66,5 @@ public record MessageStatus(
      * @param failure why the message failed; also present if FAILED is reported as EXPIRED
      */
     public record RecipientStatus(
-            String peer, State state, Instant at, Optional<Instant> deliveredAt, Optional<Failure> failure) {
-        /** Creates a status without a failure. */
-        public RecipientStatus(String peer, State state, Instant at, Optional<Instant> deliveredAt) {
-            this(peer, state, at, deliveredAt, Optional.empty());
-        }
-    }
+            String peer, State state, Instant at, Optional<Instant> deliveredAt, Optional<Failure> failure) {}
 }

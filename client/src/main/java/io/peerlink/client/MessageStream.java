@@ -86,12 +86,10 @@ public final class MessageStream implements AutoCloseable {
     /** The start of this attempt, plus the number of its edits. Every edit of a later attempt therefore has a higher version. */
     private long version;
 
-    private boolean versioned = true;
     private boolean hasEdited;
     /** An edit was refused, so the only write left ends the stream with the text that the routers have. */
     private boolean abortsStored;
 
-    private boolean routersAbort = true;
     /** The failure of a send that may have been stored. */
     private @Nullable PeerLinkException unknownSend;
     /** When the wait began that the timeout limits. */
@@ -300,7 +298,7 @@ public final class MessageStream implements AutoCloseable {
         byte[] body;
         State shown;
         synchronized (this) {
-            body = text.toByteArray();
+            body = abortsStored ? new byte[0] : text.toByteArray();
             shown = state;
         }
         version++;
@@ -309,15 +307,15 @@ public final class MessageStream implements AutoCloseable {
                 .setSequence(message.id().sequence())
                 .setBody(ByteString.copyFrom(body))
                 .setContentType(typeIn(shown))
-                .setVersion(versioned ? version : 0)
-                .setAbortStream(abortsStored && routersAbort && versioned)
+                .setVersion(version)
+                .setAbortStream(abortsStored)
                 .build();
         long startNanos = System.nanoTime();
         waitNanos = failures == 0 ? startNanos : waitNanos;
         var _ = attempt(() -> host.edit().apply(request)).whenComplete((response, thrown) -> {
             long restMs = paceMs(body.length) - TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos);
             if (thrown != null) {
-                refused(message, request, refusal(thrown), failures);
+                refused(message, refusal(thrown), failures);
             } else if (response.getIgnored()) {
                 ignored(response.getVersion(), restMs, () -> edit(message, 0));
             } else if (shown == State.OPEN) {
@@ -347,29 +345,17 @@ public final class MessageStream implements AutoCloseable {
         }
     }
 
-    private void refused(SendReceipt message, EditMessageRequest request, PeerLinkException error, int failures) {
+    private void refused(SendReceipt message, PeerLinkException error, int failures) {
         boolean isLimited = isInboxFull(error);
-        if (error.code() == ErrorCode.UPGRADE_PENDING && versioned) {
-            versioned = request.getAbortStream();
-            routersAbort = false;
-            after(0, () -> edit(message, 0));
-        } else if ((isLimited && isTimedOut())
-                || !retries(error, failures, isLimited, () -> edit(message, failures + 1))) {
+        if ((isLimited && isTimedOut()) || !retries(error, failures, isLimited, () -> edit(message, failures + 1))) {
             PeerLinkException cause = fail(error);
             if (abortsStored) {
                 ended.completeExceptionally(cause);
             } else {
                 abortsStored = true;
-                dropUnwrittenText();
                 after(INTERVAL_MS, () -> edit(message, 0));
             }
         }
-    }
-
-    private synchronized void dropUnwrittenText() {
-        byte[] all = text.toByteArray();
-        text.reset();
-        text.write(all, 0, writtenBytes);
     }
 
     private void conclude(SendReceipt message) {

@@ -102,9 +102,7 @@ public interface PeerLinkClient extends AutoCloseable {
      * @param timeout how long to wait. If no leader responds, the wait can last a second longer.
      * @throws IllegalArgumentException if the timeout is not positive or exceeds 365 days
      */
-    default CompletableFuture<HistoryMessage> requestAsync(OutgoingMessage message, Duration timeout) {
-        throw new UnsupportedOperationException("this implementation has no requests");
-    }
+    CompletableFuture<HistoryMessage> requestAsync(OutgoingMessage message, Duration timeout);
 
     /**
      * Sends a request like {@link #requestAsync} and blocks until the reply arrives. It is safe to call from a handler, even with
@@ -112,9 +110,7 @@ public interface PeerLinkClient extends AutoCloseable {
      *
      * @throws PeerLinkException for the failures of {@link #requestAsync}, or INTERRUPTED
      */
-    default HistoryMessage request(OutgoingMessage message, Duration timeout) {
-        throw new UnsupportedOperationException("this implementation has no requests");
-    }
+    HistoryMessage request(OutgoingMessage message, Duration timeout);
 
     /**
      * Sends one message whose text grows chunk by chunk, and blocks until its last edit is stored. If the chunks throw or the thread is
@@ -138,29 +134,19 @@ public interface PeerLinkClient extends AutoCloseable {
     }
 
     /** Like {@link #openStream(OutgoingMessage)}, with other settings. */
-    default MessageStream openStream(OutgoingMessage first, StreamOptions options) {
-        throw new UnsupportedOperationException("this implementation has no streams");
-    }
+    MessageStream openStream(OutgoingMessage first, StreamOptions options);
 
     /** Returns the operations on the settings of groups, and the list of public groups. */
-    default Groups groupSettings() {
-        throw new UnsupportedOperationException("this implementation has no group settings");
-    }
+    Groups groupSettings();
 
     /** Returns the operations on this peer's webhook. */
-    default Webhook webhook() {
-        throw new UnsupportedOperationException("this implementation has no webhooks");
-    }
+    Webhook webhook();
 
     /** Returns the operations of a back end on the users of the JWT issuer with this name. */
-    default BackEnd backEnd(String issuer) {
-        throw new UnsupportedOperationException("this implementation cannot act as a back end");
-    }
+    BackEnd backEnd(String issuer);
 
     /** Returns the operations on scheduled messages. */
-    default Schedules schedules() {
-        throw new UnsupportedOperationException("this implementation has no schedules");
-    }
+    Schedules schedules();
 
     /**
      * Cancels a message, a request or a job for the recipients that have not acknowledged it, and returns every recipient's state. CANCELLED
@@ -169,22 +155,16 @@ public interface PeerLinkClient extends AutoCloseable {
      *
      * <p>Fails with UNKNOWN_MESSAGE, or with NOT_PERMITTED unless this peer is the sender, or an owner or admin of the group or queue.
      */
-    default CompletableFuture<MessageStatus> cancel(MessageId id) {
-        throw new UnsupportedOperationException("this implementation cannot cancel messages");
-    }
+    CompletableFuture<MessageStatus> cancel(MessageId id);
 
     /** Like {@link #cancel}, and also removes the message's content from the history. The participants get a {@link Notice.Retracted}. */
-    default CompletableFuture<MessageStatus> retract(MessageId id) {
-        throw new UnsupportedOperationException("this implementation cannot retract messages");
-    }
+    CompletableFuture<MessageStatus> retract(MessageId id);
 
     /**
      * Adds a listener for retractions and for the results of schedules. It runs like a {@link ReceiptListener}, and only while the client is
      * subscribed. Add it before subscribing. A subscription to receipts only gets no retractions.
      */
-    default void onNotice(Consumer<Notice> listener) {
-        throw new UnsupportedOperationException("this implementation has no notices");
-    }
+    void onNotice(Consumer<Notice> listener);
 
     /**
      * Erases this peer permanently: its credentials, profile, memberships, direct conversations and everything that it sent. The name stays
@@ -192,31 +172,21 @@ public interface PeerLinkClient extends AutoCloseable {
      *
      * @param confirmName this peer's name, as a guard against erasing the wrong peer (BAD_REQUEST)
      */
-    default CompletableFuture<Void> erase(String confirmName) {
-        throw new UnsupportedOperationException("this implementation cannot erase its peer");
-    }
+    CompletableFuture<Void> erase(String confirmName);
 
     /** Returns the queries that complete an export of this peer's data. This call does not contact the router. */
-    default OwnData ownData() {
-        throw new UnsupportedOperationException("this implementation cannot export its peer's data");
-    }
+    OwnData ownData();
 
     /**
      * Returns a handle for a work queue. This call does not contact the router.
      */
-    default WorkQueue queue(String name) {
-        throw new UnsupportedOperationException("this implementation has no queues");
-    }
+    WorkQueue queue(String name);
 
     /** Returns the queues of which this peer is a member, sorted by name. */
-    default CompletableFuture<List<QueueInfo>> queues() {
-        throw new UnsupportedOperationException("this implementation has no queues");
-    }
+    CompletableFuture<List<QueueInfo>> queues();
 
     /** Returns the conversation list, presence, typing and the directory. */
-    default Chat chat() {
-        throw new UnsupportedOperationException("this implementation has no chat");
-    }
+    Chat chat();
 
     /**
      * Creates a public group with this peer as its first member and owner. Fails with GROUP_EXISTS, NAME_TAKEN or
@@ -274,9 +244,7 @@ public interface PeerLinkClient extends AutoCloseable {
     CompletableFuture<Void> rotateKey(Identity next);
 
     /** Returns the operations on this peer's API tokens. */
-    default Tokens tokens() {
-        throw new UnsupportedOperationException("this implementation has no API tokens");
-    }
+    Tokens tokens();
 
     /**
      * Marks a conversation as read up to the given message. For a message that was just received, the future completes
@@ -417,9 +385,7 @@ public interface PeerLinkClient extends AutoCloseable {
     Optional<Instant> lastHeard();
 
     /** Returns the total time for which large messages have kept a slow link busy. Request timeouts do not count this time. */
-    default Duration slowLinkTime() {
-        return Duration.ZERO;
-    }
+    Duration slowLinkTime();
 
     /**
      * Acknowledges the handled messages and ends the session. Pending requests fail with OUTCOME_UNKNOWN if they were

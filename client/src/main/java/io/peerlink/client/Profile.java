@@ -18,11 +18,6 @@ public record Profile(String peer, String displayName, String description, List<
         tags = List.copyOf(tags);
     }
 
-    /** Creates a listed profile. */
-    public Profile(String peer, String displayName, String description, List<String> tags) {
-        this(peer, displayName, description, tags, true);
-    }
-
     static io.peerlink.protocol.v1.Profile.Builder wire(
             String displayName, String description, Collection<String> tags) {
         return io.peerlink.protocol.v1.Profile.newBuilder()

@@ -34,37 +34,6 @@ public record QueueInfo(
         boolean paused,
         long scheduled,
         long blocked) {
-    /** Describes a queue without scheduled or blocked jobs. */
-    public QueueInfo(
-            String name,
-            QueueOptions options,
-            int members,
-            int workers,
-            long ready,
-            long delayed,
-            long leased,
-            long dead,
-            Totals totals,
-            Optional<Instant> oldestReadyAt,
-            boolean paused) {
-        this(name, options, members, workers, ready, delayed, leased, dead, totals, oldestReadyAt, paused, 0, 0);
-    }
-
-    /** Describes a queue that is not paused. */
-    public QueueInfo(
-            String name,
-            QueueOptions options,
-            int members,
-            int workers,
-            long ready,
-            long delayed,
-            long leased,
-            long dead,
-            Totals totals,
-            Optional<Instant> oldestReadyAt) {
-        this(name, options, members, workers, ready, delayed, leased, dead, totals, oldestReadyAt, false);
-    }
-
     /**
      * Numbers of jobs since the queue was created.
      *
@@ -74,10 +43,5 @@ public record QueueInfo(
      * @param expired the jobs whose time to live ended first
      * @param cancelled the jobs that were cancelled or purged while they were unfinished
      */
-    public record Totals(long sent, long confirmed, long failed, long expired, long cancelled) {
-        /** Creates totals without cancelled jobs. */
-        public Totals(long sent, long confirmed, long failed, long expired) {
-            this(sent, confirmed, failed, expired, 0);
-        }
-    }
+    public record Totals(long sent, long confirmed, long failed, long expired, long cancelled) {}
 }

@@ -27,11 +27,6 @@ public record Receipt(
         Instant at,
         Optional<Failure> failure,
         boolean job) {
-    /** Creates a receipt without a failure for messages that are not jobs. */
-    public Receipt(Kind kind, String peer, String conversation, long fromSequence, long upToSequence, Instant at) {
-        this(kind, peer, conversation, fromSequence, upToSequence, at, Optional.empty(), false);
-    }
-
     /** The state that a message has reached for one recipient. */
     public enum Kind {
         /** The recipient's client acknowledged the message. */

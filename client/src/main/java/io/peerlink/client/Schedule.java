@@ -24,18 +24,6 @@ public record Schedule(
         Optional<MessageId> message,
         Optional<PeerLinkException> failure,
         Optional<String> orderKey) {
-    /** Creates a schedule without an order key. */
-    public Schedule(
-            long id,
-            String conversation,
-            Instant dueAt,
-            State state,
-            Optional<Content> content,
-            Optional<MessageId> message,
-            Optional<PeerLinkException> failure) {
-        this(id, conversation, dueAt, state, content, message, failure, Optional.empty());
-    }
-
     /** The state of a schedule. All but SCHEDULED are final. */
     public enum State {
         /** The message waits for its time. */

@@ -42,11 +42,6 @@ final class SessionClient implements PeerLinkClient {
     private static final int CONVERSATION_LENGTH_MAX = 129;
     static final int NAME_LENGTH_MAX = 64;
 
-    /** A new cluster raises its format within a second or two. */
-    private static final int UPGRADE_RETRIES = 25;
-
-    private static final Duration UPGRADE_RETRY = Duration.ofMillis(200);
-
     private final SessionSettings settings;
     private final Parts parts;
     private final Reads reads;
@@ -247,30 +242,8 @@ final class SessionClient implements PeerLinkClient {
         return chat;
     }
 
-    /** Submits a request, and repeats it for a few seconds while the cluster's format is too low for it. */
-    CompletableFuture<Void> submitWhenSupported(Request request) {
-        CompletableFuture<Void> result = new CompletableFuture<>();
-        submitWhenSupported(request, UPGRADE_RETRIES, result);
-        return result;
-    }
-
-    private void submitWhenSupported(Request request, int retries, CompletableFuture<Void> result) {
-        parts.session().submit(request).whenComplete((done, failure) -> {
-            if (failure == null) {
-                result.complete(null);
-            } else if (retries > 0
-                    && failure instanceof PeerLinkException error
-                    && error.code() == ErrorCode.UPGRADE_PENDING) {
-                // A session timer would be dropped on close, and leave the future incomplete.
-                CompletableFuture.delayedExecutor(
-                                UPGRADE_RETRY.toMillis(),
-                                TimeUnit.MILLISECONDS,
-                                parts.callbacks().answers())
-                        .execute(() -> submitWhenSupported(request, retries - 1, result));
-            } else {
-                result.completeExceptionally(failure);
-            }
-        });
+    CompletableFuture<Void> submit(Request request) {
+        return parts.session().submit(request).thenApply(_ -> null);
     }
 
     /** Blocks on a future that completes without a callback thread. */

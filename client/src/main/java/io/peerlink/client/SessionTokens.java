@@ -18,7 +18,7 @@ record SessionTokens(Queries queries) implements Tokens {
     @Override
     public CompletableFuture<Created> create(Set<TokenScope> scopes, Optional<Duration> ttl, String label) {
         CreateTokenRequest.Builder request = CreateTokenRequest.newBuilder().setLabel(label);
-        // MANAGE includes SELF, and a request for every scope must also work with older routers.
+        // MANAGE includes SELF.
         scopes.stream()
                 .filter(scope -> scope != TokenScope.SELF || !scopes.contains(TokenScope.MANAGE))
                 .forEach(scope -> request.addScopes(TokenMapper.wire(scope)));

@@ -14,7 +14,7 @@ import java.util.concurrent.CompletableFuture;
 
 /**
  * The threads that this peer follows, and their read marks. A peer follows a thread when it writes the root, replies or is mentioned. A
- * {@link MessageId} here names a thread by its root or by any reply. Routers before version 0.8.0 cause UPGRADE_PENDING. Obtain an instance from
+ * {@link MessageId} here names a thread by its root or by any reply. Obtain an instance from
  * {@link Chat#threads}. Thread-safe.
  */
 public final class Threads {

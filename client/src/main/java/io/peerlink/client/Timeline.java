@@ -14,7 +14,7 @@ import java.util.concurrent.CompletableFuture;
  * The queries with which a device keeps its copy of a conversation current. Obtain an instance from {@link Chat#timeline}. Immutable.
  *
  * <p>Store the messages and the revision of the first page. To catch up, apply the {@link #changes} and store their revision, and then read the
- * messages {@link #after} the last one. A limit is at most 1,000, and 0 means 100. Routers before version 0.4.0 cause UPGRADE_PENDING.
+ * messages {@link #after} the last one. A limit is at most 1,000, and 0 means 100.
  */
 public final class Timeline {
     private final String conversation;
@@ -52,7 +52,7 @@ public final class Timeline {
 
     /**
      * Returns a copy whose queries omit each body that has more bytes than this, unless its content type is text or JSON. Such a message has
-     * {@link HistoryMessage#omittedBytes}. Routers before version 0.8.0 omit nothing.
+     * {@link HistoryMessage#omittedBytes}.
      *
      * @throws IllegalArgumentException if the size is negative
      */
@@ -63,7 +63,7 @@ public final class Timeline {
     /**
      * Returns a copy whose pages have only the replies in a thread, without its root. Like {@link #withoutReplies} and {@link #mentioningMe}, it
      * replaces an earlier filter, and does not affect {@link #message} and {@link #changes}. A filtered page can be short or empty although more
-     * follow, so continue from {@link TimelinePage#next}. Routers before version 0.7.0 cause UPGRADE_PENDING.
+     * follow, so continue from {@link TimelinePage#next}.
      *
      * @throws IllegalArgumentException if the root's sequence is not positive
      */
@@ -151,7 +151,8 @@ public final class Timeline {
                         HistoryMessage.all(page.getMessagesList(), opener),
                         page.getMore(),
                         page.getRevision(),
-                        page.getTrimmedUpTo()));
+                        page.getTrimmedUpTo(),
+                        0));
     }
 
     private CompletableFuture<TimelinePage> history(GetHistoryRequest.Builder request, int limit) {

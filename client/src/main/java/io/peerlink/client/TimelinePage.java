@@ -7,7 +7,7 @@ import java.util.List;
  *
  * @param messages the messages in their current form
  * @param more true if another page follows in the direction of the query
- * @param revision the opaque argument for {@link Timeline#changes}; empty until every router runs version 0.4.0
+ * @param revision the opaque argument for {@link Timeline#changes}
  * @param trimmedUpTo no message up to this sequence is stored any longer
  * @param next with {@code more}, the sequence to pass to {@link Timeline#before} or {@link Timeline#after} for the next page; otherwise 0, as for changes
  */
@@ -15,10 +15,5 @@ public record TimelinePage(List<HistoryMessage> messages, boolean more, String r
     /** Copies the list. */
     public TimelinePage {
         messages = List.copyOf(messages);
-    }
-
-    /** Creates a page without a next sequence. */
-    public TimelinePage(List<HistoryMessage> messages, boolean more, String revision, long trimmedUpTo) {
-        this(messages, more, revision, trimmedUpTo, 0);
     }
 }

@@ -40,7 +40,5 @@ public interface Tokens {
     /** Like {@link #revoke}, for a token that has leaked. It also revokes the tokens that descend from it, except this client's own,
      * and pauses the webhooks and fails the schedules that any of them created. It also works after the token was revoked or has expired.
      */
-    default CompletableFuture<Void> revokeCompromised(String id) {
-        throw new UnsupportedOperationException("this implementation cannot revoke a compromised token");
-    }
+    CompletableFuture<Void> revokeCompromised(String id);
 }

@@ -42,7 +42,7 @@ public final class Webhook {
     }
 
     /**
-     * Like {@link #notifyAt}, and also reports the unread replies in followed threads. Routers before version 0.8.0 cause UPGRADE_PENDING.
+     * Like {@link #notifyAt}, and also reports the unread replies in followed threads.
      *
      * @param untilRead whether it reports confirmed messages as {@link #notifyUnreadAt} does
      */

@@ -30,44 +30,4 @@ public record WebhookStatus(
         Optional<Instant> lastSuccessAt,
         Optional<Instant> nextAttemptAt,
         boolean untilRead,
-        boolean threads) {
-    /** Describes a webhook that reports no followed threads. */
-    public WebhookStatus(
-            String url,
-            Optional<Duration> notifyAfter,
-            boolean paused,
-            long backlog,
-            int failures,
-            Optional<String> lastError,
-            Optional<Instant> lastErrorAt,
-            Optional<Instant> lastSuccessAt,
-            Optional<Instant> nextAttemptAt,
-            boolean untilRead) {
-        this(
-                url,
-                notifyAfter,
-                paused,
-                backlog,
-                failures,
-                lastError,
-                lastErrorAt,
-                lastSuccessAt,
-                nextAttemptAt,
-                untilRead,
-                false);
-    }
-
-    /** Describes a webhook that does not wait for read marks. */
-    public WebhookStatus(
-            String url,
-            Optional<Duration> notifyAfter,
-            boolean paused,
-            long backlog,
-            int failures,
-            Optional<String> lastError,
-            Optional<Instant> lastErrorAt,
-            Optional<Instant> lastSuccessAt,
-            Optional<Instant> nextAttemptAt) {
-        this(url, notifyAfter, paused, backlog, failures, lastError, lastErrorAt, lastSuccessAt, nextAttemptAt, false);
-    }
-}
+        boolean threads) {}

@@ -78,7 +78,7 @@ public final class WorkQueue {
         if (name.length() > SessionClient.NAME_LENGTH_MAX) {
             return CompletableFuture.failedFuture(PendingRequest.badName());
         }
-        return client.submitWhenSupported(Request.newBuilder()
+        return client.submit(Request.newBuilder()
                 .setCreateQueue(CreateQueue.newBuilder()
                         .setQueue(name)
                         .setPrivate(options.isPrivate())

@@ -26,7 +26,5 @@ public interface Worker extends AutoCloseable {
      * Like {@link #close()}, but waits at most {@code limit} for the running handler calls. It then {@linkplain Job#aborted aborts}
      * their jobs, interrupts them, and returns the jobs to the queue without using up an attempt.
      */
-    default void close(Duration limit) {
-        close();
-    }
+    void close(Duration limit);
 }

@@ -1,6 +1,5 @@
 package io.peerlink.schema;
 
-import com.google.protobuf.DescriptorProtos.FieldOptions;
 import com.google.protobuf.Descriptors.EnumValueDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
@@ -32,12 +31,9 @@ public final class RequestFormats {
     private static int needed(Message message, boolean byRouter) {
         int format = message.getDescriptorForType().getOptions().getExtension(FormatOptions.requestLogFormat);
         for (Map.Entry<FieldDescriptor, Object> field : message.getAllFields().entrySet()) {
-            FieldOptions options = field.getKey().getOptions();
             // An older router refuses an unknown kind of session request by itself.
-            boolean exempt = (byRouter ? message instanceof Request : options.getExtension(FormatOptions.routerOnly))
-                    || (options.getExtension(FormatOptions.onlyIfFalse)
-                            && field.getValue().equals(true));
-            int own = exempt ? 0 : options.getExtension(FormatOptions.logFormat);
+            boolean exempt = byRouter && message instanceof Request;
+            int own = exempt ? 0 : field.getKey().getOptions().getExtension(FormatOptions.logFormat);
             format = Math.max(format, Math.max(own, neededByValue(field.getValue(), byRouter)));
         }
         return format;

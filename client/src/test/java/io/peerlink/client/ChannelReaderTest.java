@@ -176,7 +176,7 @@ final class ChannelReaderTest implements ChannelReader.Host, ChannelListener {
         }
         Optional<GroupRole> role = member ? Optional.of(GroupRole.MEMBER) : Optional.empty();
         return CompletableFuture.completedFuture(
-                new GroupInfo("lobby", false, true, false, 1, role, 0, "", Optional.empty(), true, false));
+                new GroupInfo("lobby", false, true, false, 1, role, 0, "", Optional.empty(), true, false, ""));
     }
 
     /** A page has two messages. */
@@ -195,7 +195,7 @@ final class ChannelReaderTest implements ChannelReader.Host, ChannelListener {
                 .mapToObj(each -> run(each, 1))
                 .toList();
         return CompletableFuture.completedFuture(
-                new TimelinePage(HistoryMessage.all(runs, Opener.none()), first + 1 < stored, "", trimmed));
+                new TimelinePage(HistoryMessage.all(runs, Opener.none()), first + 1 < stored, "", trimmed, 0));
     }
 
     @Override

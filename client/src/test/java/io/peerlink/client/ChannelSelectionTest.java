@@ -19,7 +19,6 @@ final class ChannelSelectionTest extends ClientFixture {
     private final List<String> reads = new CopyOnWriteArrayList<>();
 
     ChannelSelectionTest() {
-        router.supportedFormat = 18;
         router.serve(
                 GroupsGrpc.getGetGroupMethod(),
                 request -> io.peerlink.protocol.v1.GroupInfo.newBuilder()

@@ -9,21 +9,19 @@ import org.junit.jupiter.api.Test;
 
 final class ConversationsTest extends ClientFixture {
     @Test
-    void theFirstUnreadMessageFollowsTheReadMarkOnlyIfTheRouterReportsNone() {
+    void theFirstUnreadMessageComesFromTheRouter() {
         FakeRouter router = router("r1");
-        router.supportedFormat = 18;
         ConversationSummary read =
                 ConversationSummary.newBuilder().setReadUpToSequence(7).build();
         router.serve(
                 ChatGrpc.getListConversationsMethod(),
                 request -> ListConversationsResponse.newBuilder()
                         .addConversations(read.toBuilder().setUnread(3).setFirstUnread(301))
-                        .addConversations(read.toBuilder().setUnread(3))
                         .addConversations(read)
                         .build());
 
         assertThat(connect(router).chat().conversations("", 3).join().items())
                 .extracting(Conversation::firstUnread)
-                .containsExactly(301L, 8L, 0L);
+                .containsExactly(301L, 0L);
     }
 }

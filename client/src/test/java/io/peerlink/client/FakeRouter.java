@@ -35,6 +35,7 @@ import io.peerlink.protocol.v1.RotateKeyRequest;
 import io.peerlink.protocol.v1.RotateKeyResponse;
 import io.peerlink.protocol.v1.RouterGrpc;
 import io.peerlink.protocol.v1.RouterRole;
+import io.peerlink.schema.RequestFormats;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -80,7 +81,7 @@ final class FakeRouter implements AutoCloseable {
     volatile String clusterId = FakeCluster.ID;
     volatile long term = 1;
     volatile long epoch = 1_766_000_000_000L;
-    volatile int supportedFormat;
+    volatile int supportedFormat = RequestFormats.NEWEST;
     volatile int unsettledMax = 10_000;
     volatile int bodyBytesMax = 1 << 18;
     volatile List<String> addresses = List.of();

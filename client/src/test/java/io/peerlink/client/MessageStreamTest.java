@@ -101,17 +101,6 @@ final class MessageStreamTest {
     }
 
     @Test
-    void aClusterThatCannotAbortAStreamGetsAnEditInstead() {
-        MessageStream stream = open(FIRST, StreamOptions.defaults());
-        refuse(false, ErrorCode.BODY_TOO_LARGE, ErrorCode.UPGRADE_PENDING);
-        stream.append(" two");
-
-        assertThat(failureOf(stream.ended())).isEqualTo(ErrorCode.BODY_TOO_LARGE);
-        assertThat(written()).containsExactly("aborted one");
-        assertThat(applied).noneMatch(EditMessageRequest::getAbortStream);
-    }
-
-    @Test
     void aTimeoutDoesNotHideThatTheFirstChunkMayBeStored() {
         refuse(true, ErrorCode.OUTCOME_UNKNOWN, ErrorCode.UNAVAILABLE, ErrorCode.UNAVAILABLE);
 

@@ -12,8 +12,6 @@ import io.peerlink.protocol.v1.RecipientStatus;
 import java.time.Duration;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
@@ -111,24 +109,9 @@ final class QueryResultTest extends ClientFixture {
 
     @Test
     void aRouterThatWouldIgnoreAFieldDoesNotGetTheCall() {
-        PeerLinkClient client = connect(router);
-        Chat chat = client.chat();
+        router.supportedFormat = 19;
 
-        List<CompletableFuture<?>> calls = List.of(
-                chat.timeline("bob").latest(1),
-                chat.timeline("bob").after(0, 1),
-                chat.timeline("bob").changes("1", 1),
-                chat.edit(MESSAGE, "new"),
-                chat.react(MESSAGE, "+1"),
-                chat.mute("bob"),
-                client.ownData().reactions("", 1),
-                client.groupSettings().update("team", GroupSettings.none().withTitle("")),
-                client.groupSettings().update("team", GroupSettings.none().withDefaultRetention()),
-                client.queue("jobs").update(QueueUpdate.none().withDefaultRetention()),
-                client.backEnd("shop").putUser("1", "", "", List.of(), false),
-                client.webhook().notifyUnreadAt("http://localhost/", Duration.ofSeconds(1)),
-                client.tokens().create(Set.of(TokenScope.SELF), Optional.empty(), ""));
-
-        assertThat(calls).map(ClientFixture::errorOf).containsOnly(ErrorCode.UPGRADE_PENDING);
+        assertThat(errorOf(connect(router).backEnd("shop").move().nameSecrets()))
+                .isEqualTo(ErrorCode.UPGRADE_PENDING);
     }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.peerlink.protocol.v1.ReceiptKind;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
@@ -23,8 +24,15 @@ class ReceiptTest extends ClientFixture {
 
         await().until(() -> cluster.cursor() == 1);
         assertThat(receipts)
-                .containsExactly(
-                        new Receipt(Receipt.Kind.DELIVERED, "bob", "alice~bob", 1, 17, Instant.ofEpochMilli(9)));
+                .containsExactly(new Receipt(
+                        Receipt.Kind.DELIVERED,
+                        "bob",
+                        "alice~bob",
+                        1,
+                        17,
+                        Instant.ofEpochMilli(9),
+                        Optional.empty(),
+                        false));
     }
 
     @Test

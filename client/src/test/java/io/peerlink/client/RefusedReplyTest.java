@@ -39,9 +39,7 @@ final class RefusedReplyTest extends ClientFixture {
     private volatile ExtendLeaseResponse extension = ExtendLeaseResponse.getDefaultInstance();
 
     @BeforeEach
-    void supportReplies() {
-        router.supportedFormat = 16;
-    }
+    void supportReplies() {}
 
     @ParameterizedTest
     @ValueSource(

@@ -42,18 +42,6 @@ class SendingTest extends ClientFixture {
     }
 
     @Test
-    void aRouterThatWouldDropHeadersDoesNotGetTheMessage() {
-        PeerLinkClient client = connect(router("r1"));
-
-        CompletableFuture<SendReceipt> withHeader =
-                client.sendAsync(text("first").withHeader("a", "b"));
-        client.send(text("second"));
-
-        assertThat(errorOf(withHeader)).isEqualTo(ErrorCode.UPGRADE_PENDING);
-        assertThat(cluster.accepted()).containsExactly("second");
-    }
-
-    @Test
     void reportsARejectedSend() {
         PeerLinkClient client = connect(router("r1"));
 

@@ -182,7 +182,7 @@ public final class ChatTables {
     public static Table ownProfile(String peer, Optional<Profile> profile, boolean hidden, OutputFormat format) {
         List<String> columns = new ArrayList<>(PROFILE);
         columns.addAll(List.of("listed", "presence_hidden"));
-        List<Object> row = new ArrayList<>(fields(profile.orElseGet(() -> new Profile(peer, "", "", List.of()))));
+        List<Object> row = new ArrayList<>(fields(profile.orElseGet(() -> new Profile(peer, "", "", List.of(), true))));
         row.addAll(List.of(profile.filter(Profile::listed).isPresent(), hidden));
         return new Table(columns, List.of(row)).asProperties(format);
     }

@@ -29,7 +29,9 @@ final class ResultTablesTest {
                                 new MessageStatus.LogPlace(4, 17),
                                 SENT,
                                 END,
-                                List.of(recipients)),
+                                List.of(recipients),
+                                Optional.empty(),
+                                false),
                         OutputFormat.PLAIN)
                 .rows();
     }
@@ -37,9 +39,9 @@ final class ResultTablesTest {
     @Test
     void traceListsEachRecipientsEventsChronologically() {
         assertThat(trace(
-                        new RecipientStatus("ann", State.READ, THIRD, Optional.of(FIRST)),
-                        new RecipientStatus("ben", State.SENT, SENT, Optional.empty()),
-                        new RecipientStatus("cat", State.LEFT, SECOND, Optional.empty())))
+                        new RecipientStatus("ann", State.READ, THIRD, Optional.of(FIRST), Optional.empty()),
+                        new RecipientStatus("ben", State.SENT, SENT, Optional.empty(), Optional.empty()),
+                        new RecipientStatus("cat", State.LEFT, SECOND, Optional.empty(), Optional.empty())))
                 .containsExactly(
                         List.of(SENT, "sent", "alice", "log index 17, term 4"),
                         List.of(FIRST, "delivered", "ann", ""),
@@ -64,8 +66,8 @@ final class ResultTablesTest {
     @Test
     void traceShowsRecipientsThatNeverReceivedTheMessage() {
         assertThat(trace(
-                        new RecipientStatus("ann", State.EXPIRED, END, Optional.empty()),
-                        new RecipientStatus("ben", State.DELIVERED, FIRST, Optional.of(FIRST))))
+                        new RecipientStatus("ann", State.EXPIRED, END, Optional.empty(), Optional.empty()),
+                        new RecipientStatus("ben", State.DELIVERED, FIRST, Optional.of(FIRST), Optional.empty())))
                 .containsExactly(
                         List.of(SENT, "sent", "alice", "log index 17, term 4"),
                         List.of(FIRST, "delivered", "ben", ""),

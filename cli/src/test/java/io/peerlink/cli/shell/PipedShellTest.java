@@ -33,6 +33,7 @@ import java.time.Instant;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -380,7 +381,14 @@ final class PipedShellTest {
             CompletableFuture<SendReceipt> outcome = new CompletableFuture<>();
             // The receipt overtakes the outcome, as it may between two threads: the shell must put them in order.
             Receipt receipt = new Receipt(
-                    Receipt.Kind.DELIVERED, "bob", "alice~bob", id.sequence(), id.sequence(), Instant.EPOCH);
+                    Receipt.Kind.DELIVERED,
+                    "bob",
+                    "alice~bob",
+                    id.sequence(),
+                    id.sequence(),
+                    Instant.EPOCH,
+                    Optional.empty(),
+                    false);
             CompletableFuture.runAsync(() -> receipts.onReceipt(receipt))
                     .thenRun(() -> outcome.complete(new SendReceipt(id, Instant.EPOCH, 1)));
             return outcome;

@@ -16,6 +16,7 @@ import java.lang.reflect.Proxy;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
@@ -28,7 +29,8 @@ final class ReceiptLookupTest {
 
     @Test
     void longRangeIsReadPageByPageAndNoFurther() {
-        Receipt receipt = new Receipt(Receipt.Kind.DELIVERED, "bob", "alice~bob", FROM, UP_TO, Instant.EPOCH);
+        Receipt receipt = new Receipt(
+                Receipt.Kind.DELIVERED, "bob", "alice~bob", FROM, UP_TO, Instant.EPOCH, Optional.empty(), false);
 
         List<MessageId> ours =
                 new ReceiptLookup(new SentLog(), client(), receipt).ours().join();
@@ -57,7 +59,8 @@ final class ReceiptLookupTest {
     void messagesSentByThisSessionNeedNoHistoryQuery() {
         SentLog log = new SentLog();
         log.sent(new MessageId("alice~bob", FROM));
-        Receipt receipt = new Receipt(Receipt.Kind.READ, "bob", "alice~bob", FROM, FROM, Instant.EPOCH);
+        Receipt receipt =
+                new Receipt(Receipt.Kind.READ, "bob", "alice~bob", FROM, FROM, Instant.EPOCH, Optional.empty(), false);
 
         assertThat(new ReceiptLookup(log, client(), receipt).ours().join())
                 .containsExactly(new MessageId("alice~bob", FROM));
@@ -96,7 +99,7 @@ final class ReceiptLookupTest {
     }
 
     private static Receipt receipt(Receipt.Kind kind, String peer, long from, long upTo) {
-        return new Receipt(kind, peer, "alice~bob", from, upTo, Instant.EPOCH);
+        return new Receipt(kind, peer, "alice~bob", from, upTo, Instant.EPOCH, Optional.empty(), false);
     }
 
     private PeerLinkClient client() {

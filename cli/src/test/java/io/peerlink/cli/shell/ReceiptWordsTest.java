@@ -10,6 +10,7 @@ import io.peerlink.client.Receipt;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine.Help.Ansi;
@@ -54,7 +55,8 @@ final class ReceiptWordsTest {
         Printer printer = new Printer(format, true, new Theme(Ansi.OFF), lines::add);
         MessageId first = spanned.get(0);
         long last = spanned.get(spanned.size() - 1).sequence();
-        Receipt receipt = new Receipt(kind, "bob", first.conversation(), first.sequence(), last, Instant.EPOCH);
+        Receipt receipt = new Receipt(
+                kind, "bob", first.conversation(), first.sequence(), last, Instant.EPOCH, Optional.empty(), false);
         ReceiptWords.of(receipt, spanned, concerned, LAST_SENT, format).forEach(printer::print);
         return lines;
     }

@@ -411,7 +411,6 @@ public final class ClusterAdmin {
                 .setTargetRouterId(route.routerId())
                 .build();
         CreateCheckpointResponse response = call(route.address(), timeout, router -> router.createCheckpoint(request));
-        route.requireResponder(response.getRouterId());
         return response.getIndex();
     }
 

@@ -37,9 +37,6 @@ import java.util.function.Function;
  * to the router with that id, so one load balancer's address reaches all routers.
  */
 public final class ClusterClient implements AutoCloseable {
-    /** The log format assumed for a router that reports none. */
-    private static final int UNREPORTED_FORMAT = 10;
-
     private final Duration timeout;
     private final Channels channels;
     private final OperatorCredential operator;
@@ -99,7 +96,6 @@ public final class ClusterClient implements AutoCloseable {
                 .build();
         GetLeaderResponse response =
                 call(route.address(), channel -> stub(channel).getLeader(request));
-        route.requireResponder(response.getRouterId());
         return new Leadership(
                 response.getRouterId(),
                 response.getReady(),
@@ -131,14 +127,11 @@ public final class ClusterClient implements AutoCloseable {
     /** Returns a router's log formats. Fails like {@link #router}. */
     public LogFormats logFormats(String hostPort) {
         GetRouterResponse response = getRouter(hostPort, GetRouterRequest.getDefaultInstance());
-        return new LogFormats(
-                Math.max(UNREPORTED_FORMAT, response.getClusterFormat()),
-                Math.max(UNREPORTED_FORMAT, response.getSupportedFormat()));
+        return new LogFormats(response.getClusterFormat(), response.getSupportedFormat());
     }
 
     /**
-     * Returns how far the cluster clock is ahead of real time, because the routers' clocks were set back. Routers before version 0.7.0
-     * report zero. Fails like {@link #router}.
+     * Returns how far the cluster clock is ahead of real time, because the routers' clocks were set back. Fails like {@link #router}.
      */
     public Duration clusterClockAhead(String hostPort) {
         return Duration.ofMillis(
@@ -147,7 +140,7 @@ public final class ClusterClient implements AutoCloseable {
 
     /**
      * Returns the keys that a router's configuration lacks, each with the recorded value that stays in force, such as {@code
-     * retention.history} with {@code 3650d}. Routers before version 0.8.0 report none. Fails like {@link #router}.
+     * retention.history} with {@code 3650d}. Fails like {@link #router}.
      */
     public SortedMap<String, String> unsetRetentions(String hostPort) {
         SortedMap<String, String> values = new TreeMap<>();
@@ -210,11 +203,9 @@ public final class ClusterClient implements AutoCloseable {
         Route route = Route.parse(hostPort);
         GetRouterRequest targeted =
                 request.toBuilder().setTargetRouterId(route.routerId()).build();
-        GetRouterResponse response = call(
+        return call(
                 route.address(),
                 channel -> operator.applyTo(stub(channel), channel, timeout).getRouter(targeted));
-        route.requireResponder(response.getRouterId());
-        return response;
     }
 
     private <T> T call(String hostPort, Function<ManagedChannel, T> rpc) {

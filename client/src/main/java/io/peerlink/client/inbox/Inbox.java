@@ -86,7 +86,7 @@ public final class Inbox {
         this.stored = new StoredCursor(settings, lane, this::report);
         this.credit = new PrefetchCredit(settings.credit(), settings.prefetchBytes());
         this.expired = new ExpiredDeliveries(host, this::confirm);
-        this.rejected = new RejectedDeliveries(host, this::confirm, this::report);
+        this.rejected = new RejectedDeliveries(host, this::confirm);
     }
 
     /** Enables request and reply. Call it before {@link #subscribe}. */

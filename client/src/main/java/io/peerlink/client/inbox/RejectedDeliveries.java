@@ -7,7 +7,6 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /**
@@ -21,14 +20,12 @@ final class RejectedDeliveries {
 
     private final InboxHost host;
     private final Consumer<InboxEntry> confirm;
-    private final BiConsumer<String, Throwable> report;
     private final Map<Long, CompletableFuture<Void>> open = new ConcurrentHashMap<>();
 
     /** @param confirm receives each rejected entry once the routers have ended it */
-    RejectedDeliveries(InboxHost host, Consumer<InboxEntry> confirm, BiConsumer<String, Throwable> report) {
+    RejectedDeliveries(InboxHost host, Consumer<InboxEntry> confirm) {
         this.host = host;
         this.confirm = confirm;
-        this.report = report;
     }
 
     boolean isEmpty() {
@@ -47,10 +44,10 @@ final class RejectedDeliveries {
         RejectDelivery rejection = builder.build();
         CompletableFuture<Void> done = new CompletableFuture<>();
         open.put(entry.sequence(), done);
-        return () -> request(entry, rejection, done, true);
+        return () -> request(entry, rejection, done);
     }
 
-    private void request(InboxEntry entry, RejectDelivery rejection, CompletableFuture<Void> done, boolean first) {
+    private void request(InboxEntry entry, RejectDelivery rejection, CompletableFuture<Void> done) {
         host.reject(rejection).whenComplete((nothing, failure) -> {
             ErrorCode code = failure instanceof PeerLinkException error ? error.code() : ErrorCode.INTERNAL;
             if (failure == null || code == ErrorCode.ALREADY_ACKNOWLEDGED) {
@@ -58,10 +55,7 @@ final class RejectedDeliveries {
                 open.remove(entry.sequence());
                 done.complete(null);
             } else if (code != ErrorCode.CLIENT_CLOSED) {
-                if (first && (code == ErrorCode.UPGRADE_PENDING || code == ErrorCode.BAD_REQUEST)) {
-                    report.accept("cannot reject a message until every router is upgraded", failure);
-                }
-                host.after(RETRY, () -> request(entry, rejection, done, false));
+                host.after(RETRY, () -> request(entry, rejection, done));
             }
         });
     }

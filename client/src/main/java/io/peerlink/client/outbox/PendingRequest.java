@@ -214,26 +214,12 @@ public abstract sealed class PendingRequest {
                     || send.hasSchedule();
         }
 
-        private String newestFeatures() {
-            if (send.getThread() != 0 || send.getMentionsCount() > 0) {
-                return "threads and mentions";
-            }
-            return hasKey() || send.hasSchedule()
-                    ? "idempotency keys and schedules"
-                    : "headers, replies and sends without receipts";
-        }
-
         private boolean hasKey() {
             return !send.getIdempotencyKey().isEmpty();
         }
 
         @Override
         void routerSupports(int format) {
-            if (format < RecentRequests.CHANNELS_FORMAT && send.getNeedsRecipients()) {
-                // A cluster with such a router has no channel. The field stays cleared, so that every resend is
-                // identical.
-                send = send.toBuilder().clearNeedsRecipients().build();
-            }
             withheld = RecentRequests.isTooNew(send, format);
         }
 
@@ -300,14 +286,7 @@ public abstract sealed class PendingRequest {
         public void fail(PeerLinkException error) {
             boolean tooOld = withheld && refusesEmptyRequest(error);
             CompletableFuture<?> awaited = scheduled != null ? scheduled : future;
-            awaited.completeExceptionally(
-                    tooOld
-                            ? new PeerLinkException(
-                                    ErrorCode.UPGRADE_PENDING,
-                                    "the leader is too old for " + newestFeatures(),
-                                    "Retry when every router runs the new version.",
-                                    true)
-                            : withName(send.getTo(), error));
+            awaited.completeExceptionally(tooOld ? RecentRequests.upgradePending() : withName(send.getTo(), error));
         }
     }
 

@@ -7,9 +7,6 @@ import io.peerlink.schema.RequestFormats;
 
 /** Keeps a request from a router that would not know the call, or would silently ignore a field. */
 public final class RecentRequests {
-    /** The first format with channels. An older router must get neither {@code Send.needs_recipients} nor {@code Watch.channels}. */
-    public static final int CHANNELS_FORMAT = 18;
-
     private RecentRequests() {}
 
     /** Returns true if a router whose highest format is {@code format} must not get this session request or unary request. */

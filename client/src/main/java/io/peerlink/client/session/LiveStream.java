@@ -11,7 +11,6 @@ import io.peerlink.client.PeerLinkException;
 import io.peerlink.client.inbox.CursorAcker;
 import io.peerlink.client.inbox.Inbox;
 import io.peerlink.client.outbox.Outbox;
-import io.peerlink.client.outbox.RecentRequests;
 import io.peerlink.protocol.v1.Attached;
 import io.peerlink.protocol.v1.ClientFrame;
 import io.peerlink.protocol.v1.CursorAck;
@@ -36,9 +35,6 @@ import org.slf4j.LoggerFactory;
  * creates a new one. Session thread only.
  */
 final class LiveStream implements Connection.Events {
-
-    /** The log format that added signals. */
-    private static final int SIGNALS_FORMAT = 13;
 
     private static final Metadata.Key<String> TOKEN =
             Metadata.Key.of("peerlink-session", Metadata.ASCII_STRING_MARSHALLER);
@@ -146,14 +142,9 @@ final class LiveStream implements Connection.Events {
                 .newCall(method, CallOptions.DEFAULT.withOption(RouterChannel.BYPASS, onBypass));
     }
 
-    /** Selects this stream's signals, unless the router is too old to send any. */
+    /** Selects this stream's signals. */
     void watch(Watch.Builder selection) {
-        if (attached.getSupportedFormat() < RecentRequests.CHANNELS_FORMAT) {
-            selection.clearChannels();
-        }
-        if (attached.getSupportedFormat() >= SIGNALS_FORMAT) {
-            send(ClientFrame.newBuilder().setWatch(selection));
-        }
+        send(ClientFrame.newBuilder().setWatch(selection));
     }
 
     /**

@@ -138,7 +138,8 @@ public final class ViewMapper {
                 state == Schedule.State.SENT
                         ? Optional.of(new MessageId(accepted.getConversation(), accepted.getSequence()))
                         : Optional.empty(),
-                state == Schedule.State.FAILED ? Optional.of(ErrorMapper.of(accepted.getError())) : Optional.empty());
+                state == Schedule.State.FAILED ? Optional.of(ErrorMapper.of(accepted.getError())) : Optional.empty(),
+                Optional.empty());
     }
 
     public static Schedule schedule(ScheduledMessage scheduled) {

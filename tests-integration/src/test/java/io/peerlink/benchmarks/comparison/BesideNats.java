@@ -168,12 +168,10 @@ public final class BesideNats implements Callable<Integer> {
                 case START -> result.accept(row, new Results.Sample("", startSeconds));
                 case FAILOVER -> result.accept(row, new Results.Sample("", failoverGapSeconds(contender)));
                 default -> {
-                    if (contender.supports(row.load())) {
-                        for (var mode : contender.modes(row.load()).entrySet()) {
-                            double figure =
-                                    run(contender, mode.getValue(), row.warmUpSeconds(warmUp), row.seconds(seconds));
-                            result.accept(row, new Results.Sample(mode.getKey(), figure));
-                        }
+                    for (var mode : contender.modes(row.load()).entrySet()) {
+                        double figure =
+                                run(contender, mode.getValue(), row.warmUpSeconds(warmUp), row.seconds(seconds));
+                        result.accept(row, new Results.Sample(mode.getKey(), figure));
                     }
                 }
             }

@@ -20,11 +20,6 @@ interface Contender extends AutoCloseable {
     /** Sends one message and returns when it is acknowledged. It retries through a start or a failover. */
     void send() throws InterruptedException;
 
-    /** Returns true if this version supports the workload. */
-    default boolean supports(Load load) throws IOException, InterruptedException {
-        return true;
-    }
-
     /** Returns the ways in which this system can run a load, by name. The best one counts. The usual way has an empty name. */
     default Map<String, Load> modes(Load load) {
         return Map.of("", load);

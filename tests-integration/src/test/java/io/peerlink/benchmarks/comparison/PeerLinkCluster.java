@@ -10,10 +10,8 @@ import io.peerlink.client.OutgoingMessage;
 import io.peerlink.client.PeerLinkClient;
 import io.peerlink.client.identity.Identity;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.Socket;
 import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -30,28 +28,12 @@ final class PeerLinkCluster implements Contender {
     private final Path distribution;
     private final LocalCluster routers;
 
-    /** The output of {@code peerlink bench --help}. */
-    private final String workloads;
-
     private @Nullable PeerLinkClient client;
 
     PeerLinkCluster(Path distribution, Path directory, boolean trims) {
         this.distribution = distribution;
-        this.workloads = help(distribution);
         this.routers = LocalCluster.prepare(
                 distribution, directory, 3, trims ? "retention.history = " + SHORT_HISTORY_SECONDS + "s" : "");
-    }
-
-    private static String help(Path distribution) {
-        try {
-            Process help = new ProcessBuilder(
-                            distribution.resolve("bin/peerlink").toString(), "bench", "--help")
-                    .redirectErrorStream(true)
-                    .start();
-            return new String(help.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        } catch (IOException e) {
-            throw new UncheckedIOException(distribution + " is not a PeerLink distribution", e);
-        }
     }
 
     List<LocalRouter> routers() {
@@ -89,17 +71,9 @@ final class PeerLinkCluster implements Contender {
         }
     }
 
-    /** Release 0.1.0 has no queues. */
-    @Override
-    public boolean supports(Load load) {
-        return !load.workload().equals("queue") || workloads.contains(" queue ");
-    }
-
     @Override
     public ProcessBuilder generator(Load load, int warmUpSeconds, int seconds) {
-        // Older releases lack some workloads, which need only their protocol.
-        Path generator = workloads.contains(" " + load.workload() + " ") ? distribution : CHECKOUT;
-        return new Bench(generator, routers.servers(), Optional.empty())
+        return new Bench(distribution, routers.servers(), Optional.empty())
                 .process(load.workload(), seconds, warmUpSeconds, load.options());
     }
 

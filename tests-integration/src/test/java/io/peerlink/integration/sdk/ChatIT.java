@@ -43,7 +43,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -56,11 +55,6 @@ final class ChatIT extends SdkFixture {
 
     ChatIT() {
         super(CLUSTER);
-    }
-
-    @BeforeEach
-    void awaitClusterFormat() {
-        connect("format-" + System.nanoTime()).chat().hidePresence(false).join();
     }
 
     private static class Events implements ChatListener {
@@ -190,7 +184,7 @@ final class ChatIT extends SdkFixture {
         Chat zoe = connect("dir-zoe").chat();
         Chat other = connect("dir-other").chat();
         zoe.setProfile("Zoë Ångström", "Physics", List.of("lab")).join();
-        Profile profile = new Profile("dir-zoe", "Zoë Ångström", "Physics", List.of("lab"));
+        Profile profile = new Profile("dir-zoe", "Zoë Ångström", "Physics", List.of("lab"), true);
 
         assertThat(other.search("angs", "lab", "", 10).join().items()).containsExactly(profile);
         assertThat(other.profile("dir-zoe").join()).contains(profile);

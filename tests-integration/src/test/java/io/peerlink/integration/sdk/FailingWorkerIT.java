@@ -79,8 +79,8 @@ final class FailingWorkerIT extends SdkFixture {
                     || boss.queue("crash").info().join().totals().failed() > 0);
         }
 
-        await().untilAsserted(() ->
-                assertThat(boss.queue("crash").info().join().totals()).isEqualTo(new QueueInfo.Totals(21, 20, 1, 0)));
+        await().untilAsserted(() -> assertThat(boss.queue("crash").info().join().totals())
+                .isEqualTo(new QueueInfo.Totals(21, 20, 1, 0, 0)));
         assertThat(crashes).hasValue(2);
         over.complete(null);
     }
@@ -125,7 +125,7 @@ final class FailingWorkerIT extends SdkFixture {
         CLUSTER.startAll();
 
         await().untilAsserted(() ->
-                assertThat(boss.queue("outage").info().join().totals()).isEqualTo(new QueueInfo.Totals(4, 4, 0, 0)));
+                assertThat(boss.queue("outage").info().join().totals()).isEqualTo(new QueueInfo.Totals(4, 4, 0, 0, 0)));
         assertThat(runs).hasValue(4);
     }
 

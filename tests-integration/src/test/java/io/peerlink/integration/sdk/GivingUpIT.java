@@ -24,7 +24,6 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -37,11 +36,6 @@ final class GivingUpIT extends SdkFixture {
 
     GivingUpIT() {
         super(ROUTER);
-    }
-
-    @BeforeEach
-    void awaitClusterFormat() {
-        connect("format-" + System.nanoTime()).chat().hidePresence(false).join();
     }
 
     @Test

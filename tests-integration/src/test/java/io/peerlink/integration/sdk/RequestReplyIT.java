@@ -24,7 +24,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -38,11 +37,6 @@ final class RequestReplyIT extends SdkFixture {
 
     RequestReplyIT() {
         super(ROUTER);
-    }
-
-    @BeforeEach
-    void awaitClusterFormat() {
-        connect("format-" + System.nanoTime()).chat().hidePresence(false).join();
     }
 
     @Test

@@ -91,7 +91,7 @@ final class WorkQueueIT extends SdkFixture {
 
         assertThat(runs).hasValue(count);
         assertThat(seen).hasSize(count);
-        assertThat(queue.info().join().totals()).isEqualTo(new QueueInfo.Totals(count, count, 0, 0));
+        assertThat(queue.info().join().totals()).isEqualTo(new QueueInfo.Totals(count, count, 0, 0, 0));
         assertThat(boss.queues().join()).extracting(QueueInfo::name).containsExactly("many");
         assertThat(errors).isEmpty();
     }

@@ -289,7 +289,10 @@ final class GovernanceIT {
                                     Optional.of(GroupRole.OWNER),
                                     0,
                                     "One",
-                                    Optional.of("blog")),
+                                    Optional.of("blog"),
+                                    false,
+                                    false,
+                                    ""),
                             true,
                             1,
                             Map.of("absent", ErrorCode.UNKNOWN_NAME)));

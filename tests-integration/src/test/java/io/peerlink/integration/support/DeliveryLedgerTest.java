@@ -9,6 +9,7 @@ import io.peerlink.client.Receipt;
 import io.peerlink.client.SendReceipt;
 import io.peerlink.integration.support.DeliveryLedger.Acknowledged;
 import java.time.Instant;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -32,7 +33,14 @@ final class DeliveryLedgerTest {
         ledger.receipt(
                 "a",
                 new Receipt(
-                        Receipt.Kind.DELIVERED, "b", "a~b", id(from).sequence(), id(upTo).sequence(), Instant.EPOCH));
+                        Receipt.Kind.DELIVERED,
+                        "b",
+                        "a~b",
+                        id(from).sequence(),
+                        id(upTo).sequence(),
+                        Instant.EPOCH,
+                        Optional.empty(),
+                        false));
     }
 
     private void assertViolation(String words) {

@@ -386,7 +386,19 @@ final class WebApplicationIT {
             assertThat(client.groupSettings()
                             .update("branch", GroupSettings.none().withSharedHistory(true))
                             .join())
-                    .isEqualTo(new GroupInfo("branch", false, true, true, 2, Optional.of(GroupRole.OWNER), 0));
+                    .isEqualTo(new GroupInfo(
+                            "branch",
+                            false,
+                            true,
+                            true,
+                            2,
+                            Optional.of(GroupRole.OWNER),
+                            0,
+                            "",
+                            Optional.empty(),
+                            false,
+                            false,
+                            ""));
             String secret = bank.webhook()
                     .notifyAt(ENDPOINT.url("java", post -> 204), Duration.ofMinutes(1))
                     .join();

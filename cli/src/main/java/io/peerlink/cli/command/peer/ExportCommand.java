@@ -102,7 +102,7 @@ public final class ExportCommand implements Callable<Integer> {
             oldest.put(conversation, history(task, conversation, out::message));
         }
         Set<String> others = new LinkedHashSet<>(queues);
-        boolean upgraded = addFormerGroups(task, others);
+        forEach(task, cursor -> client.ownData().formerGroups(cursor, PAGE_SIZE), others::add);
         for (String group : others) {
             if (conversations.add(group)) {
                 oldest.put(group, history(task, group, message -> {
@@ -112,18 +112,16 @@ public final class ExportCommand implements Callable<Integer> {
                 }));
             }
         }
-        if (upgraded) {
-            forEach(task, cursor -> client.ownData().reactions(cursor, PAGE_SIZE), out::reactions);
-            ifPermitted(
-                    "the failed schedules",
-                    () -> forEach(
-                            task, cursor -> client.schedules().listFailed("", cursor, PAGE_SIZE), out::failedSchedule));
-            for (String conversation : conversations) {
-                forEach(task, cursor -> client.ownData().failureReasons(conversation, cursor, PAGE_SIZE), out::reason);
-            }
-            addInstanceLabels(task, others, out);
-            addImportedMessages(task, others, oldest, out);
+        forEach(task, cursor -> client.ownData().reactions(cursor, PAGE_SIZE), out::reactions);
+        ifPermitted(
+                "the failed schedules",
+                () -> forEach(
+                        task, cursor -> client.schedules().listFailed("", cursor, PAGE_SIZE), out::failedSchedule));
+        for (String conversation : conversations) {
+            forEach(task, cursor -> client.ownData().failureReasons(conversation, cursor, PAGE_SIZE), out::reason);
         }
+        addInstanceLabels(task, others, out);
+        addImportedMessages(task, others, oldest, out);
     }
 
     private interface Part {
@@ -143,54 +141,25 @@ public final class ExportCommand implements Callable<Integer> {
         }
     }
 
-    /** Returns false, after a warning, if the routers are too old for this list. */
-    private static boolean addFormerGroups(PeerTask task, Set<String> groups) throws InterruptedException {
-        try {
-            forEach(task, cursor -> task.client().ownData().formerGroups(cursor, PAGE_SIZE), groups::add);
-            return true;
-        } catch (PeerLinkException e) {
-            requireOldRouters(e);
-            System.err.println(
-                    "warning: the export lacks former groups, failed schedules and failure reasons until all routers run version 0.4.0");
-            return false;
-        }
-    }
-
     private static void addInstanceLabels(PeerTask task, Set<String> queues, ExportLines out)
             throws InterruptedException {
-        try {
-            for (String queue : queues) {
-                forEach(
-                        task,
-                        cursor -> task.client().ownData().instanceLabels(queue, cursor, PAGE_SIZE),
-                        out::instanceLabel);
-            }
-        } catch (PeerLinkException e) {
-            requireOldRouters(e);
-            System.err.println("warning: the export lacks instance labels until all routers run version 0.5.0");
+        for (String queue : queues) {
+            forEach(
+                    task,
+                    cursor -> task.client().ownData().instanceLabels(queue, cursor, PAGE_SIZE),
+                    out::instanceLabel);
         }
     }
 
     /** Imported messages precede every membership, so the history shows them only while the peer is a member. */
     private static void addImportedMessages(
             PeerTask task, Set<String> groups, Map<String, Long> oldest, ExportLines out) throws InterruptedException {
-        try {
-            for (String group : groups) {
-                forEach(task, cursor -> task.client().ownData().importedMessages(group, cursor, PAGE_SIZE), message -> {
-                    if (message.id().sequence() < oldest.getOrDefault(group, Long.MAX_VALUE)) {
-                        out.message(message);
-                    }
-                });
-            }
-        } catch (PeerLinkException e) {
-            // Older routers have no imported messages.
-            requireOldRouters(e);
-        }
-    }
-
-    private static void requireOldRouters(PeerLinkException failure) {
-        if (failure.code() != ErrorCode.UPGRADE_PENDING && failure.code() != ErrorCode.PROTOCOL_VIOLATION) {
-            throw failure;
+        for (String group : groups) {
+            forEach(task, cursor -> task.client().ownData().importedMessages(group, cursor, PAGE_SIZE), message -> {
+                if (message.id().sequence() < oldest.getOrDefault(group, Long.MAX_VALUE)) {
+                    out.message(message);
+                }
+            });
         }
     }
 

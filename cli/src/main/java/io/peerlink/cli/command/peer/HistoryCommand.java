@@ -66,7 +66,7 @@ public final class HistoryCommand implements Callable<Integer> {
         if (thread != null && mentions) {
             throw new IllegalArgumentException("give either --thread or --mentions, not both");
         }
-        if (name.contains("/") && isFiltered()) {
+        if (name.contains("/") && (thread != null || mentions)) {
             throw new IllegalArgumentException("a message id takes neither --thread nor --mentions");
         }
         if (before < 0) {
@@ -90,21 +90,13 @@ public final class HistoryCommand implements Callable<Integer> {
                     .filter(message -> before == 0 || message.id().sequence() < before)
                     .toList();
         }
-        // Older routers serve no timeline.
-        return task.await(
-                        details || isFiltered()
-                                ? History.latest(timeline(task, conversation), before, limit)
-                                : History.latest(task.client(), conversation, before, limit))
+        return task.await(History.latest(timeline(task, conversation), before, limit))
                 .messages();
     }
 
     private Timeline timeline(PeerTask task, String conversation) {
         Timeline timeline = filtered(task.client().chat().timeline(conversation));
         return details ? timeline.withStates() : timeline;
-    }
-
-    private boolean isFiltered() {
-        return thread != null || mentions;
     }
 
     private Timeline filtered(Timeline timeline) {

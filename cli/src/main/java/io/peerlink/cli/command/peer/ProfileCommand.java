@@ -72,7 +72,8 @@ public final class ProfileCommand implements Callable<Integer> {
                     name,
                     Objects.requireNonNullElse(displayName, ""),
                     Objects.requireNonNullElse(description, ""),
-                    Objects.requireNonNullElse(tags, List.of()));
+                    Objects.requireNonNullElse(tags, List.of()),
+                    true);
             Profile wanted = onlyListing ? task.await(chat.profile(name)).orElse(given) : given;
             task.await(
                     listed == null

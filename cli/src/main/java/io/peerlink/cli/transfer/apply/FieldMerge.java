@@ -69,11 +69,6 @@ final class FieldMerge {
         return applied ? Optional.empty() : wanted;
     }
 
-    /** Keeps a field that the routers could not store out of the mark, so that a later file can still apply it. */
-    void leaveUnapplied(Field field) {
-        hashes.set(field.position, 0L);
-    }
-
     boolean wasImportedAs(Field field, Object value) {
         return field.position < stored.fields().size() && stored.fields().get(field.position) == hash(value);
     }

@@ -14,12 +14,8 @@ import java.util.Set;
 final class FileMessages {
     private FileMessages() {}
 
-    /**
-     * The messages of an erased user become retracted ones.
-     *
-     * @param withEditTime false for routers before version 0.7.0
-     */
-    static ImportedMessage imported(FileMessage file, UserImport users, boolean withEditTime) {
+    /** The messages of an erased user become retracted ones. */
+    static ImportedMessage imported(FileMessage file, UserImport users) {
         String sender = users.sender(file.message().sender());
         if (file.isRetracted() || users.isErased(sender)) {
             return ImportedMessage.retracted(sender, file.message().sentAt()).inThread(file.thread());
@@ -35,9 +31,7 @@ final class FileMessages {
                     reaction.getKey(),
                     reaction.getValue().stream().map(users::sender).toList());
         }
-        if (withEditTime) {
-            imported = file.message().editedAt().map(imported::editedAt).orElse(imported);
-        }
+        imported = file.message().editedAt().map(imported::editedAt).orElse(imported);
         imported = file.inReplyTo().map(imported::inReplyTo).orElse(imported);
         return imported.inThread(file.thread())
                 .mentioning(

@@ -148,7 +148,7 @@ final class GroupImport {
     private List<FileMessage> append(List<FileMessage> messages) {
         long after = messages.get(0).number() - 1;
         List<ImportedMessage> imported = messages.stream()
-                .map(message -> FileMessages.imported(message, users, to.marks().isSupported()))
+                .map(message -> FileMessages.imported(message, users))
                 .toList();
         Optional<Long> last =
                 tasks.callUnless(ErrorCode.IMPORT_MISMATCH, () -> to.backEnd().importMessages(name, after, imported));

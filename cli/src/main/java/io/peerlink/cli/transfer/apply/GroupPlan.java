@@ -6,7 +6,6 @@ import io.peerlink.cli.transfer.file.InvalidLine;
 import io.peerlink.cli.transfer.file.Line;
 import io.peerlink.cli.transfer.file.Numbered;
 import io.peerlink.cli.transfer.file.Room;
-import io.peerlink.client.ErrorCode;
 import io.peerlink.client.GroupInfo;
 import io.peerlink.client.GroupRole;
 import io.peerlink.client.GroupSettings;
@@ -252,7 +251,8 @@ final class GroupPlan {
         isPrivate
                 .filter(wanted -> wanted != state.info().isPrivate())
                 .ifPresent(wanted -> update(GroupSettings.none().withPrivate(wanted)));
-        topic.filter(wanted -> !wanted.equals(state.info().topic())).ifPresent(this::setTopic);
+        topic.filter(wanted -> !wanted.equals(state.info().topic()))
+                .ifPresent(wanted -> update(GroupSettings.none().withTopic(wanted)));
         to.marks().add(settings.mark(AppliedLines.of(name)));
         to.warnings().addKept(room.settings().line(), "the group " + name, settings);
         if (room.messages() == 0 && state.last() > 0 && !joining.isEmpty()) {
@@ -264,31 +264,12 @@ final class GroupPlan {
         return List.copyOf(joining);
     }
 
-    private void setTopic(String wanted) {
-        GroupSettings changed = GroupSettings.none().withTopic(wanted);
-        if (to.tasks()
-                .callUnless(
-                        ErrorCode.UPGRADE_PENDING,
-                        () -> to.client().groupSettings().update(name, changed))
-                .isEmpty()) {
-            settings.leaveUnapplied(Field.TOPIC);
-            to.warnings().add(room.settings().line(), "routers before version 0.8.0 drop the topic of " + name);
-        }
-    }
-
     private void givePlaces() {
         List<String> holders = room.settings().value().pairUsers().stream()
                 .filter(user -> !users.isBackEnd(user))
                 .toList();
-        if (!holders.isEmpty()
-                && to.tasks()
-                        .callUnless(
-                                ErrorCode.UPGRADE_PENDING, () -> to.backEnd().putPairUsers(name, holders))
-                        .isEmpty()) {
-            to.warnings()
-                    .add(
-                            room.settings().line(),
-                            "routers before version 0.8.0 drop pair_users, so " + name + " can take another user");
+        if (!holders.isEmpty()) {
+            to.tasks().call(() -> to.backEnd().putPairUsers(name, holders));
         }
     }
 

@@ -54,9 +54,8 @@ record GroupState(
                 ? tasks.call(() -> to.client().members(name)).stream()
                         .collect(Collectors.toMap(GroupMember::peer, GroupMember::role))
                 : Map.of();
-        Set<String> bans = hasMemberLines && to.marks().isSupported()
-                ? Set.copyOf(tasks.call(() -> to.backEnd().bans(name)))
-                : Set.of();
+        Set<String> bans =
+                hasMemberLines ? Set.copyOf(tasks.call(() -> to.backEnd().bans(name))) : Set.of();
         Optional<Duration> retention = room.settings()
                 .value()
                 .retention()

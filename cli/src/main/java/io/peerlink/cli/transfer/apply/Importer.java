@@ -1,7 +1,6 @@
 package io.peerlink.cli.transfer.apply;
 
 import io.peerlink.cli.error.CliException;
-import io.peerlink.cli.error.ExitCode;
 import io.peerlink.cli.transfer.apply.GroupImport.Mode;
 import io.peerlink.cli.transfer.file.FileMessage;
 import io.peerlink.cli.transfer.file.ImportFile;
@@ -11,7 +10,6 @@ import io.peerlink.cli.transfer.file.Problems;
 import io.peerlink.cli.transfer.file.Progress;
 import io.peerlink.cli.transfer.file.Room;
 import io.peerlink.client.BackEnd;
-import io.peerlink.client.ErrorCode;
 import io.peerlink.client.PeerLinkClient;
 import io.peerlink.client.PeerLinkException;
 import java.util.ArrayList;
@@ -72,18 +70,6 @@ public final class Importer implements AutoCloseable {
     }
 
     private void check() {
-        if (!to.marks().isSupported()) {
-            file.firstLineForRooms().ifPresent(line -> {
-                throw new CliException(
-                        ExitCode.of(ErrorCode.UPGRADE_PENDING),
-                        ErrorCode.UPGRADE_PENDING.name(),
-                        progress.place(line)
-                                + ": threads, mentions, reactions, blocks, channels and rooms for two need routers of version 0.7.0",
-                        "upgrade every router; nothing was changed");
-            });
-            progress.note("warning: routers before version 0.7.0 do not record imports, so a repeat can undo later"
-                    + " changes of users and members; they also drop the times of edits");
-        }
         if (!tasks.call(() -> to.backEnd().groups("", 1)).items().isEmpty()) {
             phase(() -> submitRooms(Mode.CHECK, "messages checked"));
         }
@@ -148,7 +134,7 @@ public final class Importer implements AutoCloseable {
             List<FileMessage> batch = new ArrayList<>();
             int references = 0;
             for (int bytes = 0; next.isPresent() && batch.size() < BATCH_MESSAGES_MAX; next = room.nextMessage()) {
-                bytes += FileMessages.imported(next.get(), users, true).size();
+                bytes += FileMessages.imported(next.get(), users).size();
                 references += next.get().references();
                 if ((bytes > BATCH_BYTES_MAX || references > BATCH_REFERENCES_MAX) && !batch.isEmpty()) {
                     break;

@@ -115,7 +115,7 @@ final class UserImport {
         FieldMerge merge = new FieldMerge(existing.map(found -> to.marks().get(AppliedLines.of(found.name())))
                 .orElse(AppliedLines.UNMARKED));
         Optional<ProfileUpdate> profile = profileUpdate(
-                user, existing.flatMap(IssuerUser::profile).orElse(new Profile("", "", "", List.of())), merge);
+                user, existing.flatMap(IssuerUser::profile).orElse(new Profile("", "", "", List.of(), true)), merge);
         boolean isSuspended = existing.filter(IssuerUser::suspended).isPresent();
         boolean suspended = merge.toApply(Field.SUSPENDED, user.suspended(), Optional.of(isSuspended))
                 .orElse(isSuspended);

@@ -56,8 +56,6 @@ public final class IssuerExport implements FollowHandler {
 
     private final boolean repeatsUsers;
     private final ReactorPages reactors;
-    /** Whether the routers list bans, blocks and the users of reactions. */
-    private volatile boolean listsAll = true;
 
     private boolean hasLimitedTime;
 
@@ -208,20 +206,15 @@ public final class IssuerExport implements FollowHandler {
         }
     }
 
-    /** Returns an empty list if the routers are too old for the call, or its group or user is gone. */
-    private <T> List<T> ifListed(Supplier<List<T>> call) {
+    /** Returns an empty list if the call's group or user is gone. */
+    private static <T> List<T> ifListed(Supplier<List<T>> call) {
         try {
-            return listsAll ? call.get() : List.of();
+            return call.get();
         } catch (CompletionException e) {
-            ErrorCode code = e.getCause() instanceof PeerLinkException refusal ? refusal.code() : ErrorCode.INTERNAL;
-            if (code == ErrorCode.UPGRADE_PENDING) {
-                listsAll = false;
-                notes.accept(
-                        "warning: routers before version 0.7.0 cannot list bans, blocks or the users of reactions, so the export omits them");
-            } else if (code != ErrorCode.UNKNOWN_NAME) {
-                throw e;
+            if (e.getCause() instanceof PeerLinkException refusal && refusal.code() == ErrorCode.UNKNOWN_NAME) {
+                return List.of();
             }
-            return List.of();
+            throw e;
         }
     }
 
@@ -320,9 +313,8 @@ public final class IssuerExport implements FollowHandler {
                 users.stream().filter(user -> !described.contains(user)).toList();
         for (int from = 0; from < missing.size(); from += LOOKUPS_IN_FLIGHT_MAX) {
             List<String> part = missing.subList(from, Math.min(missing.size(), from + LOOKUPS_IN_FLIGHT_MAX));
-            List<CompletableFuture<List<String>>> blocks = part.stream()
-                    .map(user -> listsAll ? backEnd.blocks(user) : CompletableFuture.completedFuture(List.<String>of()))
-                    .toList();
+            List<CompletableFuture<List<String>>> blocks =
+                    part.stream().map(backEnd::blocks).toList();
             List<JsonObject> userLines = writeUsers(part);
             described.addAll(part);
             for (int i = 0; i < part.size(); i++) {

@@ -54,7 +54,6 @@ public final class ImportFile implements AutoCloseable {
     private long messageCount;
     private long reactionCount;
     private boolean hasBlocks;
-    private long firstLineForRooms;
     private long firstReactionCounts;
 
     public ImportFile(Progress progress) {
@@ -156,9 +155,6 @@ public final class ImportFile implements AutoCloseable {
             }
             default -> {}
         }
-        if (firstLineForRooms == 0 && needsRooms(line)) {
-            firstLineForRooms = number;
-        }
         switch (line) {
             case Line.Block block -> {
                 users.add(new Spool.Key(block.user(), BLOCK, 0, number), block.blocked());
@@ -190,14 +186,6 @@ public final class ImportFile implements AutoCloseable {
             }
             default -> {}
         }
-    }
-
-    private static boolean needsRooms(Line line) {
-        return line instanceof Line.Block
-                || line instanceof Line.Reaction
-                || (line instanceof Line.Group group && (group.isChannel() || group.isPair()))
-                || (line instanceof Line.Message message
-                        && (message.thread().isPresent() || !message.mentions().isEmpty()));
     }
 
     private void addNamedUser(long line, String user) {
@@ -303,11 +291,6 @@ public final class ImportFile implements AutoCloseable {
 
     public boolean hasBlocks() {
         return hasBlocks;
-    }
-
-    /** Returns the first line that routers before version 0.7.0 cannot import. */
-    public Optional<Long> firstLineForRooms() {
-        return Optional.of(firstLineForRooms).filter(line -> line != 0);
     }
 
     /** Writes one JSON line for each message that has an id, with the id that the routers give it. */

@@ -301,7 +301,7 @@ public final class LineParser {
         return users;
     }
 
-    /** Version 0.6.0 accepted any value in this field, so an invalid one is not an error. */
+    /** An invalid value is ignored. */
     private static Optional<Instant> editedAt(LineFields fields) {
         try {
             return fields.has("edited_at") ? Optional.of(time(fields, "edited_at")) : Optional.empty();

@@ -65,7 +65,8 @@ final class SendCommandTest {
     private static MessageStatus status(State... states) {
         List<RecipientStatus> recipients = new java.util.ArrayList<>();
         for (State state : states) {
-            recipients.add(new RecipientStatus("peer" + recipients.size(), state, Instant.EPOCH, Optional.empty()));
+            recipients.add(new RecipientStatus(
+                    "peer" + recipients.size(), state, Instant.EPOCH, Optional.empty(), Optional.empty()));
         }
         return new MessageStatus(
                 new MessageId("team", 1),
@@ -73,6 +74,8 @@ final class SendCommandTest {
                 new MessageStatus.LogPlace(1, 2),
                 Instant.EPOCH,
                 Instant.EPOCH,
-                recipients);
+                recipients,
+                Optional.empty(),
+                false);
     }
 }

@@ -143,6 +143,8 @@ final class HttpInbox {
                 last.conversation(),
                 first.sequence(),
                 last.sequence(),
-                Instant.parse(item.get("at").getAsString()));
+                Instant.parse(item.get("at").getAsString()),
+                Optional.empty(),
+                false);
     }
 }

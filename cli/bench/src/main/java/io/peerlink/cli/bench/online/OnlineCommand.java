@@ -155,10 +155,7 @@ public final class OnlineCommand implements Callable<Integer> {
             description = "time under load from the start of the fault (default: ${DEFAULT-VALUE})")
     private Duration faultTime = Duration.ZERO;
 
-    @Option(
-            names = "--distribution",
-            paramLabel = "DIR",
-            description = "run the routers of another distribution, 0.3.0 or newer")
+    @Option(names = "--distribution", paramLabel = "DIR", description = "run the routers of another distribution")
     private @Nullable Path distribution;
 
     @Option(
