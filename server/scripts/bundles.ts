@@ -1,6 +1,9 @@
 import type { BuildOptions } from "esbuild";
 
-/** Returns the options of esbuild for the app and the console. `directory` gets the files under their paths on the web port. */
+/**
+ * Returns the options of esbuild for the app and the console. `directory` gets the files under their paths on the web
+ * port.
+ */
 export function bundles(directory: string): BuildOptions[] {
   const common: BuildOptions = {
     absWorkingDir: `${import.meta.dirname}/..`,
@@ -38,8 +41,8 @@ export function bundles(directory: string): BuildOptions[] {
     entryPoints: {
       "console/index": "console/src/index.html",
       "console/main": "console/src/main.tsx",
-      "console/console": "console/src/css/console.css",
-      "console/chat": "console/src/css/chat.css",
+      "console/console": "console/src/styles/console.css",
+      "console/chat": "console/src/styles/chat.css",
       "console/logo": "console/src/logo.svg",
     },
   };

@@ -1,4 +1,5 @@
-// Serves the app and the console from their sources, and passes every other request to a router. Each saved file rebuilds them.
+// Serves the app and the console from their sources, and passes every other request to a router. Each saved file
+// rebuilds them.
 // Usage: npm run dev [ROUTER_URL [PORT]]
 import { existsSync, readFileSync } from "node:fs";
 import { createServer, type IncomingMessage } from "node:http";

@@ -1,4 +1,5 @@
-// Adds the bundled npm libraries to a CycloneDX bill of materials, as dependencies of the router. Usage: node scripts/sbom.ts FILE
+// Adds the bundled npm libraries to a CycloneDX bill of materials, as dependencies of the router. Usage: node
+// scripts/sbom.ts FILE
 import { execSync } from "node:child_process";
 import { readFileSync, writeFileSync } from "node:fs";
 

@@ -54,7 +54,7 @@ stop_engine() {
   find /sys/fs/cgroup -depth -type d -path "*/${work##*/}*" -exec rmdir {} + 2> /dev/null || true
 }
 
-# Imports one image under the names of both base images. It has this machine's JDK, a few of its programs, and an mvn that only copies
+# Imports one image under the names of all base images. It has this machine's JDK, a few of its programs, and an mvn that only copies
 # the slim archive from /archive.
 import_base_images() {
   local root=$work/base java program programs=() name

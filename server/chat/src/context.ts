@@ -1,13 +1,10 @@
-import type { MenuItem } from "@peerlink/ui/dialog.tsx";
-import type { SendOptions } from "peerlink";
-import { type ComponentChildren, createContext } from "preact";
+import type { Overlays } from "@peerlink/ui/overlays.ts";
+import { createContext } from "preact";
 import { useContext } from "preact/hooks";
-import type { Message } from "./model/messages.ts";
-import type { Navigation } from "./model/routes.ts";
+import type { Extras } from "./extras.ts";
+import type { Account } from "./model/account.ts";
+import type { Navigation } from "./model/navigation.ts";
 import type { ChatSession } from "./model/session.ts";
-import type { Account } from "./page/account.ts";
-import type { RoomFacts } from "./room/room.tsx";
-import type { Overlays } from "./ui/overlays.tsx";
 
 /** What the page around the chat supplies. */
 export interface Host {
@@ -28,34 +25,7 @@ export interface Host {
   extras?: Extras;
 }
 
-/** What the operator's console adds to the chat. */
-export interface Extras {
-  /** A hook, undefined until it knows; a queue's messages are jobs, without threads, reactions or read marks. */
-  useIsQueue?: (room: string) => boolean | undefined;
-  /** For a message's menu. */
-  messageItems?: (message: Message) => MenuItem[];
-  MessageFooter?: (props: { message: Message }) => ComponentChildren;
-  /** For a room's menu. */
-  roomItems?: (room: RoomFacts) => MenuItem[];
-  AboveComposer?: (props: { name: string }) => ComponentChildren;
-  ComposerButtons?: (props: {
-    name: string;
-    text: string;
-    options: () => SendOptions;
-    clear: () => void;
-  }) => ComponentChildren;
-  /** Offers a way into a conversation that the user cannot open. */
-  Unavailable?: (props: { name: string }) => ComponentChildren;
-  /** For an admin's menu of a member. */
-  memberItems?: (member: { group: string; peer: string; role: string }) => MenuItem[];
-  /** Stand below the list of conversations. */
-  SidebarItems?: () => ComponentChildren;
-  /** Replaces the settings. */
-  openAccount?: () => void;
-  /** A person can also be chosen by its exact account name. */
-  acceptsNames?: boolean;
-}
-
+/** What every view gets. The navigation and the overlays are those of the session. */
 export interface Chat {
   session: ChatSession;
   navigation: Navigation;

@@ -8,7 +8,7 @@ import type { SessionOptions } from "./model/session.ts";
 import { inPlainWords } from "./model/words.ts";
 import { EmbeddedApp, SignInApp } from "./page/app.tsx";
 
-export interface Properties {
+interface Properties {
   token?: SessionOptions["token"];
   send?: TimelineOptions["send"];
   edit?: TimelineOptions["edit"];
@@ -93,5 +93,6 @@ class PeerLinkChat extends HTMLElement {
 describeWith(inPlainWords);
 if (!customElements.get("peerlink-chat")) customElements.define("peerlink-chat", PeerLinkChat);
 // Phones show notifications only through a service worker.
-if (document.querySelector("peerlink-chat[sign-in]") && matchMedia("(pointer: coarse)").matches)
+if (document.querySelector("peerlink-chat[sign-in]") && matchMedia("(pointer: coarse)").matches) {
   navigator.serviceWorker?.register(new URL("worker.js", import.meta.url)).catch(() => {});
+}

@@ -1,16 +1,17 @@
 import { describe, detailsOf } from "@peerlink/ui/errors.ts";
 import { useStore } from "@peerlink/ui/hooks.ts";
-import { Saved } from "@peerlink/ui/saved.ts";
+import { OverlayLayer } from "@peerlink/ui/overlay-layer.tsx";
 import { Empty, Failure, Loading } from "@peerlink/ui/states.tsx";
+import { undoAll } from "@peerlink/ui/store.ts";
 import { useEffect, useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
-import { type Chat, ChatContext, useChat } from "./context.ts";
-import { NameDialog } from "./dialogs/settings.tsx";
+import { startNotifier } from "./browser/notifier.ts";
+import { ChatContext, type Host, useChat } from "./context.ts";
+import { NameDialog, preloadDialogs } from "./dialogs/on-demand.tsx";
 import { Switcher } from "./dialogs/switcher.tsx";
-import { Notifier } from "./model/notifier.ts";
-import type { Route } from "./model/routes.ts";
+import { readOwnProfile } from "./model/profile.ts";
+import { confined, type Route } from "./model/routes.ts";
 import type { ChatSession } from "./model/session.ts";
-import { Room } from "./room/room.tsx";
-import { OverlayLayer, Overlays } from "./ui/overlays.tsx";
+import { RoomView } from "./room/room-view.tsx";
 import { BrowseView } from "./views/browse.tsx";
 import { MentionsView } from "./views/mentions.tsx";
 import { SearchView } from "./views/search.tsx";
@@ -27,28 +28,30 @@ const VIEW_NAMES = { threads: "Threads", mentions: "Mentions", search: "Search",
  * The whole chat of a connected user.
  * `host` must keep its identity, because a new one renders every message again.
  */
-export function Shell({ session, navigation, host }: Omit<Chat, "overlays">) {
-  const overlays = useMemo(() => new Overlays(), [session]);
-  const chat = useMemo(() => ({ session, navigation, host, overlays }), [session, navigation, host]);
+export function Shell({ session, host }: { session: ChatSession; host: Host }) {
+  const { navigation, overlays } = session;
+  const chat = useMemo(() => ({ session, navigation, overlays, host }), [session, host]);
   useEffect(() => {
-    session.onFailure = overlays.fail;
-    const notifier = new Notifier(session, navigation);
+    const stopNotifier = startNotifier(session);
     const save = () => session.timelines.save();
     addEventListener("pagehide", save);
-    if (host.account)
-      void session.http.profile().then(
+    if (host.account) {
+      readOwnProfile(session).then(
         ({ display_name }) => display_name || overlays.open(NameDialog, {}),
         () => {},
       );
+    }
+    // Only the router that served the page can supply its other parts, and the session may outlive that router.
+    if (session.canFailOver) preloadDialogs();
     return () => {
-      notifier.close();
+      stopNotifier();
       removeEventListener("pagehide", save);
     };
   }, [session]);
   return (
     <ChatContext.Provider value={chat}>
       <Layout />
-      <OverlayLayer />
+      <OverlayLayer overlays={overlays} />
       <StatusReport />
     </ChatContext.Provider>
   );
@@ -59,19 +62,19 @@ function Layout() {
   const element = useRef<HTMLDivElement>(null);
   const route = confined(useStore(navigation).route, host.room);
   const { loaded, error } = useLoaded(session);
-  const lastRoom = useMemo(() => new Saved("localStorage", `${session.storage}last-room`, ""), [session]);
   const arriving = useRef(Boolean(host.account));
   const isHome = !route.room && !route.view;
 
   useLayoutEffect(() => overlays.close(), [navigation.visits]);
   useLayoutEffect(() => {
-    if (route.room && session.listed(route.room)) lastRoom.value = route.room;
+    if (route.room) session.rememberRoom(route.room);
     if (!loaded) return;
     // The list alone is of no use on a wide screen, or to someone who arrives without a room.
     const isNewcomer = arriving.current && session.conversations.items.length === 0;
     arriving.current = false;
-    if (isHome && (isNewcomer || (element.current?.clientWidth ?? 0) >= NARROW_PX))
-      navigation.go(startRoute(session, lastRoom.value), { replace: true });
+    if (isHome && (isNewcomer || (element.current?.clientWidth ?? 0) >= NARROW_PX)) {
+      navigation.go(session.startRoute(), { replace: true });
+    }
   }, [route.room, isHome, loaded]);
   useEffect(() => {
     const scope = (host.ownsPage ? document : element.current) as EventTarget;
@@ -108,28 +111,13 @@ function useLoaded({ conversations, threads }: ChatSession) {
       setStatus(
         !conversations.loaded ? (conversations.error?.code ?? "") : threads.loaded || threads.error ? "loaded" : "",
       );
-    const undo = [conversations.subscribe(update), threads.subscribe(update)];
-    return () => undo.forEach((unsubscribe) => unsubscribe());
+    return undoAll([conversations.subscribe(update), threads.subscribe(update)]);
   }, [conversations]);
   return { loaded: status === "loaded", error: conversations.error };
 }
 
-/** An element for one room shows only that room, its threads and its search. */
-const confined = (route: Route, room: string | undefined): Route =>
-  !room || route.room === room || route.view === "search" ? route : { room };
-
-function startRoute(session: ChatSession, last: string): Route {
-  const rooms = session.conversations.items;
-  const room =
-    session.listed(last) ??
-    rooms.find(({ name, displayName }) => (displayName ?? name) === "general") ??
-    rooms.find(({ channel }) => channel) ??
-    rooms[0];
-  return room ? { room: room.name } : { view: "browse" };
-}
-
 function viewOf({ room, thread, at, view, query, within }: Route) {
-  if (room) return <Room key={room} name={room} thread={thread} at={at} />;
+  if (room) return <RoomView key={room} name={room} thread={thread} at={at} />;
   if (view === "search") return <SearchView query={query} within={within} />;
   if (view) return { threads: <ThreadsView />, mentions: <MentionsView />, browse: <BrowseView /> }[view];
   return (

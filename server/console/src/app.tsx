@@ -1,4 +1,4 @@
-import type { ChatSession } from "@peerlink/chat/model/session.ts";
+import type { ChatSession } from "@peerlink/chat";
 import { useStore } from "@peerlink/ui/hooks.ts";
 import { Icon } from "@peerlink/ui/icon.tsx";
 import type { ComponentChildren } from "preact";
@@ -17,13 +17,13 @@ import { OperatorOnly } from "./operator-only.tsx";
 import { PeersView } from "./peers/peers-view.tsx";
 import { QueuesView } from "./queues/queues-view.tsx";
 import { TraceView } from "./trace/trace-view.tsx";
-import { Toasts } from "./ui/toasts.tsx";
+import { toastError, Toasts } from "./ui/toasts.tsx";
 
 const VIEWS = { chat: "Chat", cluster: "Cluster", trace: "Trace", queues: "Queues", groups: "Groups", peers: "Peers" };
 
 /** The navigation and the current view. The chat session and the cluster monitor keep running when the view changes. */
 export function App({ site }: { site: Site }) {
-  const accounts = useStore(useMemo(() => new Accounts(site), [site]));
+  const accounts = useStore(useMemo(() => new Accounts(site, toastError), [site]));
   const operator = useStore(useMemo(() => followLinks(new Operator(site)), [site]));
   const monitor = useMemo(() => (operator.admitted ? new ClusterMonitor(operator) : undefined), [operator.admitted]);
   useEffect(() => monitor?.start(() => !document.hidden), [monitor]);

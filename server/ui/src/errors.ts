@@ -1,7 +1,7 @@
 import { PeerLinkError } from "peerlink";
 import { capitalized } from "./format.ts";
 
-export type Describer = (error: unknown) => string;
+type Describer = (error: unknown) => string;
 
 /** The routers' own words, which an operator needs. */
 let describer: Describer = (error) => {
@@ -19,3 +19,9 @@ export function describeWith(replacement: Describer) {
 
 /** Returns the fields that classify an error. Each is undefined unless the error has it. */
 export const detailsOf = (error: unknown): Partial<PeerLinkError> => (typeof error === "object" && error) || {};
+
+/** Whether a request that failed with this error may succeed when it is repeated. */
+export function isTemporary(error: unknown) {
+  const { retryable, code } = detailsOf(error);
+  return retryable === true || code === "OUTCOME_UNKNOWN";
+}

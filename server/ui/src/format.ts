@@ -38,3 +38,6 @@ export const folded = (text: string) => text.normalize("NFKD").replace(/\p{M}/gu
 
 /** Returns a pattern that matches exactly this text. */
 export const literal = (text: string) => text.replace(/[\\^$.*+?()[\]{}|/]/g, "\\$&");
+
+/** Whether a text is a valid name of a peer, a group or a queue. */
+export const isName = (text: string) => /^[a-z0-9][a-z0-9._-]{0,63}$/.test(text);

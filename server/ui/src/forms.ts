@@ -7,7 +7,9 @@ export function fieldsOf(event: SubmitEvent): Record<string, string> {
 
 export const valueOf = (event: Event) => (event.target as HTMLInputElement).value;
 
-/** Whether the key belongs to an input method. Safari ends the composition before it reports the Enter that confirms it. */
+/**
+ * Whether the key belongs to an input method. Safari ends the composition before it reports the Enter that confirms it.
+ */
 export const isComposing = (event: KeyboardEvent) => event.isComposing || event.keyCode === 229;
 
 /** A phone's keyboard covers the screen, and its Enter key breaks a line. */

@@ -1,4 +1,4 @@
-import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
+import { useEffect, useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
 
 /** Renders the component again whenever the store changes. */
 export function useStore<S extends { subscribe: (listener: () => void) => () => void } | undefined>(store: S) {
@@ -7,7 +7,10 @@ export function useStore<S extends { subscribe: (listener: () => void) => () => 
   return store;
 }
 
-/** Loads data when `inputs` change, and with an interval also repeatedly while the tab is visible. A failure keeps the last data. */
+/**
+ * Loads data when `inputs` change, and with an interval also repeatedly while the tab is visible. A failure keeps the
+ * last data.
+ */
 export function usePoll<T>(
   load: () => Promise<T>,
   inputs: unknown[],
@@ -91,4 +94,11 @@ export function useSeen(element: { current: Element | null }) {
     return () => observer.disconnect();
   }, [seen]);
   return seen;
+}
+
+/** Creates an object for as long as the inputs stay the same, and then closes it. */
+export function useOwned<T extends { close: () => void } | undefined>(create: () => T, inputs: unknown[]) {
+  const owned = useMemo(create, inputs);
+  useLayoutEffect(() => () => owned?.close(), [owned]);
+  return owned;
 }

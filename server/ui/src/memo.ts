@@ -1,6 +1,6 @@
 import { Component, type ComponentChild } from "preact";
 
-export interface MemoProps {
+interface MemoProps {
   inputs: unknown[];
   render: () => ComponentChild;
 }

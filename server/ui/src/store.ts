@@ -5,7 +5,11 @@ export class Store {
   #listeners: Set<() => void> = new Set();
   #due = false;
 
-  subscribe(listener: () => void) {
+  get isObserved() {
+    return this.#listeners.size > 0;
+  }
+
+  subscribe(listener: () => void): () => void {
     this.#listeners.add(listener);
     return () => void this.#listeners.delete(listener);
   }
@@ -21,3 +25,6 @@ export class Store {
     });
   }
 }
+
+/** Returns one function that calls all of these. */
+export const undoAll = (undo: (() => void)[]) => () => undo.forEach((each) => each());

@@ -58,7 +58,7 @@ test("a first visit is small, and a second one transfers no code", async (t) => 
   const second = await transfers();
 
   t.diagnostic(`measured: the first visit transfers ${sum(first)} bytes, and the second ${sum(second)}`);
-  assert.ok(sum(first) <= 200_000);
+  assert.ok(sum(first) <= 146_000);
   // A browser reports 300 bytes for a response without a body.
   assert.deepEqual(second.filter(({ url, transferSize }) => !url.includes("/v1/") && transferSize > 300), []);
 });

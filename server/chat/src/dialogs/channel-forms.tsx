@@ -1,23 +1,11 @@
 import { Dialog } from "@peerlink/ui/dialog.tsx";
-import { folded } from "@peerlink/ui/format.ts";
 import { fieldsOf } from "@peerlink/ui/forms.ts";
 import { useAction } from "@peerlink/ui/hooks.ts";
 import { ErrorNote } from "@peerlink/ui/states.tsx";
-import type { GroupInfo } from "peerlink";
+import { useState } from "preact/hooks";
 import { useChat } from "../context.ts";
-import { explaining } from "../model/words.ts";
-
-/** Returns the name in a channel's address. A title without Latin letters gets a random one. */
-function nameFor(title: string) {
-  const slug = folded(title)
-    .replace(/[^a-z0-9]+/g, "-")
-    .replace(/^-|-$/g, "")
-    .slice(0, 50);
-  const losesLetters = /[^\p{ASCII}]/u.test(folded(title).replace(/[^\p{L}\p{N}]/gu, ""));
-  return slug && !losesLetters
-    ? slug
-    : `${slug || "channel"}-${crypto.getRandomValues(new Uint32Array(1))[0].toString(36)}`;
-}
+import { createChannel } from "../model/channels.ts";
+import type { Room } from "../model/room.ts";
 
 const fields = ({ title, topic }: { title?: string; topic?: string }) => (
   <>
@@ -51,14 +39,8 @@ const fields = ({ title, topic }: { title?: string; topic?: string }) => (
 export function CreateChannelDialog({ onClose }: { onClose: () => void }) {
   const { session, navigation } = useChat();
   const create = useAction(async (event: SubmitEvent) => {
-    const { title: typed, topic, private: isPrivate } = fieldsOf(event);
-    const title = typed.replace(/^#\s*/, "");
-    const name = nameFor(title);
-    await session.http
-      .createGroup(name, { channel: true, title, topic, private: Boolean(isPrivate) })
-      .catch(explaining({ NOT_PERMITTED: "You cannot create channels here. Ask the person who runs this chat." }));
-    await session.groupsChanged();
-    navigation.go({ room: name });
+    const { title, topic, private: isPrivate } = fieldsOf(event);
+    navigation.go({ room: await createChannel(session, { title, topic, private: Boolean(isPrivate) }) });
   });
   return (
     <Dialog title="Create a channel" onClose={onClose}>
@@ -81,16 +63,10 @@ export function CreateChannelDialog({ onClose }: { onClose: () => void }) {
   );
 }
 
-export function EditChannelDialog({ info, onClose }: { info: GroupInfo; onClose: () => void }) {
-  const { session } = useChat();
-  const before = { title: info.title || info.group, topic: info.topic ?? "" };
+export function EditChannelDialog({ room, onClose }: { room: Room; onClose: () => void }) {
+  const [before] = useState({ title: room.info?.title || room.name, topic: room.info?.topic ?? "" });
   const save = useAction(async (event: SubmitEvent) => {
-    // An unchanged field must not undo another admin's recent change.
-    const changes = Object.entries(fieldsOf(event)).filter(
-      ([name, value]) => value !== before[name as "title" | "topic"],
-    );
-    if (changes.length > 0) await session.http.updateGroup(info.group, Object.fromEntries(changes));
-    await session.groupsChanged();
+    await room.update(fieldsOf(event), before);
     onClose();
   });
   return (

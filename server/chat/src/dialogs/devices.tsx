@@ -1,19 +1,21 @@
+import { copyText } from "@peerlink/ui/clipboard.ts";
 import { ConfirmDialog, Dialog } from "@peerlink/ui/dialog.tsx";
 import { date } from "@peerlink/ui/format.ts";
 import { usePoll, useStore } from "@peerlink/ui/hooks.ts";
 import { Icon } from "@peerlink/ui/icon.tsx";
 import { polled } from "@peerlink/ui/states.tsx";
-import { type SignIn, signInUrl } from "peerlink";
+import type { SignIn } from "peerlink";
 import { useEffect, useMemo, useRef } from "preact/hooks";
 import { useChat } from "../context.ts";
-import type { Account } from "../page/account.ts";
+import type { Account } from "../model/account.ts";
+import { linkDevice, listDevices, signOutDevice } from "../model/devices.ts";
 
 const CHECK_MS = 2_000;
 
 export function Devices({ account }: { account: Account }) {
   const { session, overlays } = useChat();
-  const { signIns } = session.http;
-  const list = usePoll(async () => (await signIns.list()).sign_ins, [useStore(overlays).dialogs.length]);
+
+  const list = usePoll(() => listDevices(session), [useStore(overlays).dialogs.length]);
   const hasProvider = list.data?.some(({ method }) => method === "provider");
   const warning = hasProvider
     ? "Your drafts and unsent messages on this device are deleted."
@@ -23,7 +25,7 @@ export function Devices({ account }: { account: Account }) {
       title,
       warning,
       verb: "Sign out",
-      action: () => account.signOut(session.http, everywhere),
+      action: () => account.signOut(session, everywhere),
     });
   const entry = ({ id, label, created_at, current }: SignIn) => (
     <li key={id}>
@@ -37,7 +39,7 @@ export function Devices({ account }: { account: Account }) {
         <button
           class="button small"
           aria-label={`Sign out ${label}`}
-          onClick={() => signIns.end(id).then(list.reload, overlays.fail)}
+          onClick={() => signOutDevice(session, id).then(list.reload, overlays.fail)}
         >
           Sign out
         </button>
@@ -75,15 +77,8 @@ export function Devices({ account }: { account: Account }) {
 
 function LinkDeviceDialog({ onClose }: { onClose: () => void }) {
   const { session, overlays } = useChat();
-  const link = usePoll(
-    async () => signInUrl(location.origin + location.pathname, (await session.http.signIns.linkDevice()).secret ?? ""),
-    [],
-  );
-  const devices = usePoll(
-    async () => (await session.http.signIns.list()).sign_ins.map(({ id }) => id),
-    [],
-    CHECK_MS,
-  ).data;
+  const link = usePoll(() => linkDevice(session, location.origin + location.pathname), []);
+  const devices = usePoll(async () => (await listDevices(session)).map(({ id }) => id), [], CHECK_MS).data;
   const before = useMemo(() => devices, [devices === undefined]);
   const isLinked = devices?.some((id) => !before?.includes(id));
   useEffect(() => {
@@ -107,7 +102,7 @@ function LinkDeviceDialog({ onClose }: { onClose: () => void }) {
               value={url}
               onFocus={(event: Event) => (event.target as HTMLInputElement).select()}
             />
-            <button class="button" onClick={() => overlays.copy(url, "Link copied")}>
+            <button class="button" onClick={() => copyText(url, "Link copied").then(overlays.toast)}>
               Copy
             </button>
           </div>

@@ -2,54 +2,45 @@ import { anchorOf, ConfirmDialog, Dialog, Menu } from "@peerlink/ui/dialog.tsx";
 import { describe, detailsOf } from "@peerlink/ui/errors.ts";
 import { counted } from "@peerlink/ui/format.ts";
 import { valueOf } from "@peerlink/ui/forms.ts";
-import { usePages, usePoll, useStore } from "@peerlink/ui/hooks.ts";
+import { useStore } from "@peerlink/ui/hooks.ts";
 import { Icon, IconButton } from "@peerlink/ui/icon.tsx";
 import { ErrorNote, polled } from "@peerlink/ui/states.tsx";
 import { useState } from "preact/hooks";
 import { useChat } from "../context.ts";
-import { isAdmin } from "../model/rooms.ts";
+import type { Room } from "../model/room.ts";
+import { usePeopleSearch } from "../ui/people-search.ts";
 import { Avatar, Name } from "../ui/person.tsx";
-import { usePeopleSearch } from "../ui/picker.tsx";
 import { ProfileDialog } from "./profile.tsx";
 
-export interface Props {
-  name: string;
-  title: string;
+interface Props {
+  room: Room;
   onClose: () => void;
 }
 
-const PAGE = 50;
+const FOUND_MAX = 50;
 const ROLES: Record<string, string> = { owner: "Owner", admin: "Admin", reader: "Reads only" };
 
-export function MembersDialog({ name, title, onClose }: Props) {
+export function MembersDialog({ room, onClose }: Props) {
   const { session, overlays, host } = useChat();
-  const { http, people, groupChanges } = useStore(session);
-  const pages = usePages();
+  const { people } = session;
+  const { title, info, isAdmin } = useStore(room);
+  const members = useStore(room.members);
   const [filter, setFilter] = useState("");
-  const { data: info } = usePoll(() => http.group(name), [groupChanges]);
-  const search = usePeopleSearch(filter || undefined, name, PAGE);
-  const members = usePoll(async () => {
-    const page = await http.members(name, { after: pages.after, limit: PAGE });
-    for (const { peer, display_name } of page.members) people.learn(peer, display_name);
-    return page;
-  }, [pages.after, groupChanges]);
+  const search = usePeopleSearch(filter || undefined, room, FOUND_MAX);
 
   const exclude = (peer: string, how: "remove" | "ban", verb: string, warning: string) => () =>
     overlays.open(ConfirmDialog, {
       title: `${verb} ${people.nameOf(peer)}?`,
       warning,
       verb,
-      action: async () => {
-        await http.manage(name)[how](peer);
-        await session.groupsChanged();
-      },
+      action: () => room[how](peer),
     });
   const manage = (peer: string, role: string) => (event: Event) =>
     overlays.open(Menu, {
       label: people.nameOf(peer),
       anchor: anchorOf(event),
       items: [
-        ...(host.extras?.memberItems?.({ group: name, peer, role }) ?? []),
+        ...(host.extras?.memberItems?.({ room, peer, role }) ?? []),
         {
           icon: "leave",
           label: "Remove",
@@ -83,13 +74,11 @@ export function MembersDialog({ name, title, onClose }: Props) {
         </span>
       </button>
       {ROLES[role] && <span class="pill">{ROLES[role]}</span>}
-      {isAdmin(info) && peer !== session.name && (role !== "owner" || info?.role === "owner") && (
+      {isAdmin && peer !== session.name && (role !== "owner" || info?.role === "owner") && (
         <IconButton icon="more" label={`Manage ${people.nameOf(peer)}`} onClick={manage(peer, role)} />
       )}
     </li>
   );
-  const byName = (one: { peer: string }, other: { peer: string }) =>
-    people.nameOf(one.peer).localeCompare(people.nameOf(other.peer));
 
   return (
     <Dialog
@@ -105,8 +94,8 @@ export function MembersDialog({ name, title, onClose }: Props) {
           maxlength={64}
           onInput={(event: Event) => setFilter(valueOf(event).trim())}
         />
-        {isAdmin(info) && (
-          <button class="button primary" onClick={() => overlays.open(InviteDialog, { name, title })}>
+        {isAdmin && (
+          <button class="button primary" onClick={() => overlays.open(InviteDialog, { room })}>
             <Icon name="plus" />
             Invite
           </button>
@@ -123,17 +112,17 @@ export function MembersDialog({ name, title, onClose }: Props) {
         polled(members, (page) => (
           <>
             <ul class="entries" aria-label="Members">
-              {[...page.members].sort(byName).map(entry)}
+              {people.sorted(page.members).map(entry)}
             </ul>
-            {(page.more || pages.after) && (
+            {(page.more || members.after) && (
               <div class="row end">
-                <button class="button small" disabled={!pages.after} onClick={pages.previous}>
+                <button class="button small" disabled={!members.after} onClick={members.previous}>
                   Previous
                 </button>
                 <button
                   class="button small"
                   disabled={!page.more}
-                  onClick={() => pages.next(page.members[page.members.length - 1].peer)}
+                  onClick={() => members.next(page.members[page.members.length - 1].peer)}
                 >
                   Next
                 </button>
@@ -146,12 +135,12 @@ export function MembersDialog({ name, title, onClose }: Props) {
   );
 }
 
-export function InviteDialog({ name, title, onClose }: Props) {
+export function InviteDialog({ room, onClose }: Props) {
   const { session } = useChat();
   const [filter, setFilter] = useState("");
   const search = usePeopleSearch(filter, undefined, 20);
   const [results, setResults] = useState<Map<string, unknown>>(new Map());
-  const group = session.http.manage(name);
+
   const attempt = (peer: string, request: Promise<unknown>) =>
     request
       .then(
@@ -162,33 +151,36 @@ export function InviteDialog({ name, title, onClose }: Props) {
   const action = (peer: string) => {
     const result = results.get(peer);
     const { code } = detailsOf(result);
-    if (result === "invited")
+    if (result === "invited") {
       return (
         <span class="joined" role="status">
           <Icon name="check" />
           Invited
         </span>
       );
-    if (code === "ALREADY_A_MEMBER")
+    }
+    if (code === "ALREADY_A_MEMBER") {
       return (
         <span class="muted" role="status">
           Already a member
         </span>
       );
-    if (code === "BANNED")
+    }
+    if (code === "BANNED") {
       return (
         <button
           class="button small"
           onClick={() =>
             attempt(
               peer,
-              group.unban(peer).then(() => group.invite(peer)),
+              room.liftBan(peer).then(() => room.invite(peer)),
             )
           }
         >
           Lift the ban and invite
         </button>
       );
+    }
     return (
       <>
         {result !== undefined && (
@@ -199,7 +191,7 @@ export function InviteDialog({ name, title, onClose }: Props) {
         <button
           class="button small"
           aria-label={`Invite ${session.people.nameOf(peer)}`}
-          onClick={() => attempt(peer, group.invite(peer))}
+          onClick={() => attempt(peer, room.invite(peer))}
         >
           Invite
         </button>
@@ -208,7 +200,7 @@ export function InviteDialog({ name, title, onClose }: Props) {
   };
   const found = search.found.filter(({ peer }) => peer !== session.name);
   return (
-    <Dialog title={`Invite people to ${title}`} kind="tall" onClose={onClose}>
+    <Dialog title={`Invite people to ${room.title}`} kind="tall" onClose={onClose}>
       <input
         type="search"
         autofocus

@@ -8,11 +8,7 @@ import { Avatar, Name } from "../ui/person.tsx";
 export function ProfileDialog({ peer, onClose }: { peer: string; onClose: () => void }) {
   const { session, navigation, host } = useChat();
   const isBlocked = useStore(session).blocked.has(peer);
-  const { data } = usePoll(async () => {
-    const [profile] = (await session.http.profiles([peer])).peers;
-    if (profile) session.people.learn(peer, profile.display_name);
-    return profile;
-  }, [peer]);
+  const { data } = usePoll(() => session.people.profileOf(peer), [peer]);
   const block = useAction(() => session.setBlocked(peer, !isBlocked));
   return (
     <Dialog title="Profile" onClose={onClose}>

@@ -3,9 +3,9 @@ import { fieldsOf } from "@peerlink/ui/forms.ts";
 import { useAction, usePoll, useStore } from "@peerlink/ui/hooks.ts";
 import { ErrorNote, polled } from "@peerlink/ui/states.tsx";
 import { useState } from "preact/hooks";
+import { canNotify, notificationsWanted } from "../browser/notifier.ts";
 import { useChat } from "../context.ts";
-import { canNotify, notificationsWanted } from "../model/notifier.ts";
-import { explaining } from "../model/words.ts";
+import { readOwnProfile, saveOwnProfile } from "../model/profile.ts";
 import { Avatar, Name } from "../ui/person.tsx";
 import { Devices } from "./devices.tsx";
 
@@ -35,16 +35,13 @@ export function NameDialog({ onClose }: { onClose: () => void }) {
 
 function ProfileForm({ onSaved }: { onSaved?: () => void }) {
   const { session } = useChat();
-  const { http, people } = session;
-  const profile = usePoll(() => http.profile(), []);
+
+  const profile = usePoll(() => readOwnProfile(session), []);
   const [saved, setSaved] = useState(false);
   const save = useAction(async (event: SubmitEvent) => {
     const { display_name, description } = fieldsOf(event);
     if (!display_name) return;
-    await http
-      .setProfile({ display_name, description, tags: profile.data?.tags })
-      .catch(explaining({ NOT_PERMITTED: "You cannot change your name here. Ask the person who runs this chat." }));
-    people.learn(session.name, display_name);
+    await saveOwnProfile(session, { display_name, description, tags: profile.data?.tags });
     setSaved(true);
     onSaved?.();
   });

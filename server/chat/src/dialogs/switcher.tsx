@@ -3,16 +3,17 @@ import { folded } from "@peerlink/ui/format.ts";
 import { valueOf } from "@peerlink/ui/forms.ts";
 import { usePoll, useStore } from "@peerlink/ui/hooks.ts";
 import { Icon, IconButton } from "@peerlink/ui/icon.tsx";
+import { usePicker } from "@peerlink/ui/picker.tsx";
 import { ErrorNote } from "@peerlink/ui/states.tsx";
 import type { ConversationItem } from "peerlink";
 import type { ComponentChildren } from "preact";
 import { useState } from "preact/hooks";
 import { useChat } from "../context.ts";
-import { otherPerson } from "../model/rooms.ts";
+import { otherPerson } from "../model/attention.ts";
+import { publicChannels } from "../model/channels.ts";
 import type { Route } from "../model/routes.ts";
+import { usePeopleSearch } from "../ui/people-search.ts";
 import { Avatar, Name, RoomLabel } from "../ui/person.tsx";
-import { usePeopleSearch, usePicker } from "../ui/picker.tsx";
-import { publicChannels } from "../views/browse.tsx";
 
 const ROOMS_SHOWN = 8;
 const OTHER_CHANNELS_SHOWN = 4;
@@ -25,7 +26,7 @@ export function Switcher({ onlyPeople = false, onClose }: { onlyPeople?: boolean
   const text = typed.trim().replace(/^[#@]/, "");
   const matches = (name: string) => folded(name).includes(folded(text));
   const people = usePeopleSearch(text || onlyPeople ? text : undefined);
-  const { data: channels = [] } = usePoll(async () => (onlyPeople ? [] : publicChannels(session.http)), []);
+  const { data: channels = [] } = usePoll(async () => (onlyPeople ? [] : publicChannels(session)), []);
 
   const option = (key: string, route: Route, content: ComponentChildren) => ({
     key,

@@ -1,13 +1,14 @@
-import { detailsOf } from "@peerlink/ui/errors.ts";
+import { detailsOf, isTemporary } from "@peerlink/ui/errors.ts";
 import { Store } from "@peerlink/ui/store.ts";
 import { HttpApi } from "peerlink";
 import { ChatSession, type SessionOptions } from "./session.ts";
-import { isTemporary } from "./words.ts";
 
 interface Info {
   urls: string[];
   body_bytes?: number;
 }
+
+type ConnectionOptions = Omit<SessionOptions, "urls" | "onEnded" | "onObstacle">;
 
 const RETRY_MS = 2_000;
 /** The routers' default, for as long as they have not told their limit. */
@@ -45,7 +46,7 @@ export class Connection extends Store {
   ended = false;
   #closed = false;
 
-  constructor(site: Site, options: Pick<SessionOptions, "token" | "functions">) {
+  constructor(site: Site, options: ConnectionOptions) {
     super();
     void this.#open(site, options);
   }
@@ -55,7 +56,7 @@ export class Connection extends Store {
     this.session?.close();
   }
 
-  async #open(site: Site, options: Pick<SessionOptions, "token" | "functions">) {
+  async #open(site: Site, options: ConnectionOptions) {
     const onEnded = (error: unknown) => this.#fail(error, true);
     while (!this.#closed && !this.ended) {
       try {

@@ -20,8 +20,9 @@ export class Drafts extends Store {
   constructor(storage: string) {
     super();
     this.#prefix = `${storage}draft.`;
-    for (const key of savedKeys(this.#prefix))
+    for (const key of savedKeys(this.#prefix)) {
       this.#drafts.set(key.slice(this.#prefix.length), new Saved("localStorage", key, NO_DRAFT).value);
+    }
   }
 
   /** @param key a room's name, followed by a slash and the root for a thread */

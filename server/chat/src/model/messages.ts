@@ -1,5 +1,6 @@
 // What the views need to know about a message, whichever response it came from.
-import type { StoredMessage, TimelineMessage } from "peerlink";
+import type { StoredMessage, TimelineItem, TimelineMessage } from "peerlink";
+import type { ChatSession } from "./session.ts";
 
 export type Message = TimelineMessage;
 
@@ -85,4 +86,27 @@ export function excerpt({
   const start = text.slice(0, 300);
   const plain = mediaType(contentType) === "text/markdown" ? start.replace(/```\w*|\*\*|`|^[>#]+ /gm, "") : start;
   return plain.replace(/\s+/g, " ").trim();
+}
+
+/** Returns a file's name without directories and invisible characters, which could disguise its type. */
+export function safeName(name = "") {
+  return (
+    [
+      ...name
+        .replace(/[\p{Cc}\p{Cf}\p{Cs}]/gu, "")
+        .replace(/[/\\]/g, "_")
+        .trim(),
+    ]
+      .slice(-120)
+      .join("") || "file"
+  );
+}
+
+/** Reads a message, without the bytes of a picture or a file. */
+export const readMessage = async ({ http }: ChatSession, id: string) =>
+  fromStored(await http.message(id, { max_body: 0 }));
+
+/** Returns a message's bytes. It reads those that a list has omitted. */
+export async function readBody({ http }: ChatSession, message: TimelineItem): Promise<Uint8Array<ArrayBuffer>> {
+  return !message.pending && message.omittedBytes ? http.body(message.id) : new Uint8Array(message.body);
 }

@@ -1,18 +1,26 @@
+import { isName } from "@peerlink/ui/format.ts";
 import { Store } from "@peerlink/ui/store.ts";
 import type { HttpApi } from "peerlink";
+
+interface Person {
+  peer: string;
+  display_name: string;
+}
 
 const PEOPLE_MAX = 20_000;
 const NAMES_PER_REQUEST = 100;
 /** No signal reports a new display name. */
 const KEPT_MS = 5 * 60_000;
 const RETRY_MS = 3_000;
+/** A search for a rare name in a large channel can take several pages. */
+const SEARCH_PAGES_MAX = 5;
 
 const isDerived = (peer: string) => /\.[0-9a-f]{32}$/.test(peer);
 
 /** The display names of the people on the screen. The names that one render asks for share a request. */
 export class People extends Store {
   /** Whether each display name is followed by the account name, as an operator needs it. */
-  showsAccounts = false;
+  readonly showsAccounts: boolean;
   #http;
   /** A name is undefined until its first response. */
   #known: Map<string, { displayName: string | undefined; dueAt: number }> = new Map();
@@ -20,8 +28,9 @@ export class People extends Store {
   #bearers: Map<string, Set<string>> = new Map();
   #wanted: Set<string> = new Set();
 
-  constructor(http: HttpApi) {
+  constructor(http: HttpApi, showsAccounts = false) {
     super();
+    this.showsAccounts = showsAccounts;
     this.#http = http;
   }
 
@@ -43,7 +52,10 @@ export class People extends Store {
     return displayName ? peer : "";
   }
 
-  /** Returns the unambiguous names of the known people, as pairs of a name and the peer: unique display names first, then peer names. */
+  /**
+   * Returns the unambiguous names of the known people, as pairs of a name and the peer: unique display names first,
+   * then peer names.
+   */
   unique() {
     const displayNames = [...this.#bearers].flatMap(([name, peers]) =>
       name && peers.size === 1 ? [[name, [...peers][0]]] : [],
@@ -65,6 +77,37 @@ export class People extends Store {
   async load(peers: string[]) {
     const unknown = peers.filter((peer) => this.#known.get(peer)?.displayName === undefined);
     if (unknown.length > 0) await this.#read(unknown.slice(0, NAMES_PER_REQUEST));
+  }
+
+  /** Reads a person's profile. Returns nothing if the user cannot see it. */
+  async profileOf(peer: string) {
+    const profile = (await this.#http.profiles([peer])).peers.at(0);
+    if (profile) this.learn(peer, profile.display_name);
+    return profile;
+  }
+
+  /**
+   * Finds people by the start of a word in their name, and sorts them by name. With a group, it finds only its members.
+   */
+  async search(prefix: string, { group, limit }: { group?: string; limit: number }) {
+    const found = new Map<string, Person>();
+    let after: string | undefined;
+    for (let pages = 0; pages < SEARCH_PAGES_MAX && found.size < limit; pages++) {
+      const page = await this.#http.searchPeers({ prefix: prefix || undefined, group, after, limit });
+      for (const person of page.peers) found.set(person.peer, person);
+      if (!page.cursor) break;
+      after = page.cursor;
+    }
+    for (const { peer, display_name } of found.values()) this.learn(peer, display_name);
+    const shown = this.sorted([...found.values()].slice(0, limit));
+    const exact = prefix.toLowerCase();
+    const offersExact = this.showsAccounts && !group && isName(exact) && !shown.some(({ peer }) => peer === exact);
+    return offersExact ? [...shown, { peer: exact, display_name: "" }] : shown;
+  }
+
+  /** Returns people in the order of the names that are shown. */
+  sorted<T extends { peer: string }>(people: T[]) {
+    return people.toSorted((one, other) => this.nameOf(one.peer).localeCompare(this.nameOf(other.peer)));
   }
 
   #drop(peer: string) {
@@ -91,8 +134,9 @@ export class People extends Store {
       );
       for (const peer of peers) this.learn(peer, found.get(peer) ?? this.#known.get(peer)?.displayName);
     } catch {
-      for (const peer of peers)
+      for (const peer of peers) {
         this.#known.set(peer, { displayName: this.#known.get(peer)?.displayName, dueAt: Date.now() + RETRY_MS });
+      }
       setTimeout(() => this.changed(), RETRY_MS + 100);
     }
   }

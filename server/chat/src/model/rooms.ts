@@ -1,26 +1,39 @@
-// The rules for badges, mutes and roles.
-import type { ConversationItem, GroupInfo } from "peerlink";
+import { Room } from "./room.ts";
+import type { ChatSession, SessionOptions } from "./session.ts";
 
-/** A room for two is how an import keeps direct messages. */
-export const otherPerson = (room: ConversationItem) => (room.group ? room.pairedWith : room.name);
+/** Beyond this many stores, those that no view shows are dropped. */
+const KEPT_MAX = 200;
 
-/** No signal reports that a mute has run out. */
-export const isMuted = ({ muted, mutedUntil }: ConversationItem) =>
-  muted && (!mutedUntil || mutedUntil.getTime() > Date.now());
+/** Gives all views the same store for a room. */
+export class Rooms {
+  readonly #session: ChatSession;
+  readonly #isQueue: SessionOptions["isQueue"];
+  readonly #rooms = new Map<string, Room>();
 
-export const isAdmin = (info: GroupInfo | undefined) => info?.role === "admin" || info?.role === "owner";
+  constructor(session: ChatSession, isQueue: SessionOptions["isQueue"]) {
+    this.#session = session;
+    this.#isQueue = isQueue;
+  }
 
-/**
- * Returns which messages of a room ask for attention. In a channel, only mentions do.
- * @param inThread for the replies in a thread that the user follows
- */
-export function attention(room: ConversationItem | undefined, inThread: boolean = false): "all" | "mentions" | "none" {
-  if (room && isMuted(room)) return room.mutedExcept ? "mentions" : "none";
-  return room?.channel && !inThread ? "mentions" : "all";
+  get(name: string) {
+    const known = this.#rooms.get(name);
+    if (known) return known;
+    if (this.#rooms.size >= KEPT_MAX) this.#dropUnobserved();
+    const room = new Room(this.#session, name, this.#isQueue);
+    this.#rooms.set(name, room);
+    return room;
+  }
+
+  /** Reads one room again, or without a name all of them, as far as they are on the screen. */
+  reload(name?: string) {
+    for (const room of this.#rooms.values()) if (name === undefined || room.name === name) room.reload();
+  }
+
+  listChanged() {
+    for (const room of this.#rooms.values()) if (room.isObserved) room.listChanged();
+  }
+
+  #dropUnobserved() {
+    for (const [name, room] of this.#rooms) if (!room.isObserved) this.#rooms.delete(name);
+  }
 }
-
-/** Returns the number on a badge. */
-export const badge = (
-  { unread, unreadMentions }: { unread: number; unreadMentions: number },
-  level: ReturnType<typeof attention>,
-) => ({ all: unread, mentions: unreadMentions, none: 0 })[level];

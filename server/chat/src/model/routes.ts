@@ -1,4 +1,4 @@
-import { Store } from "@peerlink/ui/store.ts";
+import { isName } from "@peerlink/ui/format.ts";
 
 /** What the app shows. A route has a `room` or a `view`; with neither, it shows the list of conversations. */
 export interface Route {
@@ -17,7 +17,6 @@ export interface Route {
 
 const VIEWS = ["threads", "mentions", "search", "browse"] as const;
 
-export const isName = (text: string) => /^[a-z0-9][a-z0-9._-]{0,63}$/.test(text);
 const sequenceOf = (text: string | null | undefined) => (/^[1-9]\d{0,14}$/.test(text ?? "") ? Number(text) : undefined);
 
 /** @param path such as `/general/12?at=15` or `/~search?q=lunch`. No name has a tilde. */
@@ -39,46 +38,6 @@ export function formatRoute({ room, thread, at, view, query, within }: Route) {
   return String(parameters) ? `${path}?${parameters}` : path;
 }
 
-/** The current route. With a `base`, it lives in the page's address, so that links and the Back button work. */
-export class Navigation extends Store {
-  route: Route = {};
-  /** Counts the navigations, so that a second click on the same link jumps again. */
-  visits = 0;
-  #base;
-  #follow = () =>
-    this.#show(parseRoute(location.hash.startsWith(`${this.#base}/`) ? location.hash.slice(this.#base?.length) : ""));
-
-  /** @param base the start of the fragment, such as `#`. Without it, the page's address never changes. */
-  constructor(base?: string) {
-    super();
-    this.#base = base;
-    if (base === undefined) return;
-    addEventListener("hashchange", this.#follow);
-    this.#follow();
-  }
-
-  get hasAddresses() {
-    return this.#base !== undefined;
-  }
-
-  href(route: Route) {
-    return `${this.#base ?? "#"}${formatRoute(route)}`;
-  }
-
-  /** `replace` adds no step to the browser's history. */
-  go(route: Route, { replace = false }: { replace?: boolean } = {}) {
-    if (this.hasAddresses)
-      history[replace || this.href(route) === location.hash ? "replaceState" : "pushState"](null, "", this.href(route));
-    this.#show(route);
-  }
-
-  close() {
-    removeEventListener("hashchange", this.#follow);
-  }
-
-  #show(route: Route) {
-    this.route = route;
-    this.visits++;
-    this.changed();
-  }
-}
+/** An element for one room shows only that room, its threads and its search. */
+export const confined = (route: Route, room: string | undefined): Route =>
+  !room || route.room === room || route.view === "search" ? route : { room };

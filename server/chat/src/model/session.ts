@@ -1,3 +1,7 @@
+import { isTemporary } from "@peerlink/ui/errors.ts";
+import { Overlays } from "@peerlink/ui/overlays.ts";
+import { Query } from "@peerlink/ui/query.ts";
+import { forget, Saved, savedKeys } from "@peerlink/ui/saved.ts";
 import { Store } from "@peerlink/ui/store.ts";
 import {
   connect,
@@ -8,17 +12,28 @@ import {
   type ThreadList,
   type TimelineOptions,
 } from "peerlink";
+import { attention, badge, otherPerson } from "./attention.ts";
 import { Drafts } from "./drafts.ts";
 import { roomOf } from "./messages.ts";
+import { Navigation } from "./navigation.ts";
 import { People } from "./people.ts";
-import { attention, badge, otherPerson } from "./rooms.ts";
+import { Rooms } from "./rooms.ts";
+import type { Route } from "./routes.ts";
+import type { Tab } from "./tab.ts";
 import { Timelines } from "./timelines.ts";
-import { isTemporary } from "./words.ts";
 
 export interface SessionOptions {
   urls: string[];
   token: string | (() => string | Promise<string>);
   functions?: Pick<TimelineOptions, "send" | "edit">;
+  /** Keeps the route in this tab's address. */
+  tab?: Tab;
+  /** Where the previous session was. The new one continues there only if it has the same user. */
+  resume?: { name: string; route: Route };
+  /** Shows account names beside display names, and finds a person by the exact one, as an operator needs it. */
+  showsAccounts?: boolean;
+  /** Tells whether a name outside the list of conversations is a work queue. Without it, none is. */
+  isQueue?: (http: HttpApi, name: string) => Promise<boolean>;
   /** The routers have ended the session for good. */
   onEnded: (error: unknown) => void;
   /** Gets the cause while the first connection keeps failing. */
@@ -27,11 +42,18 @@ export interface SessionOptions {
 
 const ROOMS_MAX = 1_000;
 const BLOCKED_MAX = 1_000;
+const INVITATIONS_MAX = 3;
 
 /** Returns the prefix of everything that the browser saves for a user. */
-export const storageOf = (peer: string) => `chat.${peer}/`;
+const storageOf = (peer: string) => `chat.${peer}/`;
 
-/** One user's connection, with the lists and the state that all views share. */
+/** Deletes the drafts, the unsent messages and everything else that the browser has saved for a user. */
+export const forgetUser = (peer: string) => savedKeys(storageOf(peer)).forEach(forget);
+
+/**
+ * Everything that belongs to one user: the connection, the lists, the rooms, the route and the open dialogs. A change
+ * of user replaces it.
+ */
 export class ChatSession extends Store {
   readonly client: PeerLinkClient;
   readonly name: string;
@@ -42,22 +64,29 @@ export class ChatSession extends Store {
   readonly conversations: ConversationList;
   readonly threads: ThreadList;
   readonly timelines: Timelines;
+  readonly rooms: Rooms;
+  readonly navigation = new Navigation();
+  readonly overlays = new Overlays();
+  /** The first few invitations that wait for an answer. */
+  readonly invitations = new Query(async () => (await this.http.invitations({ limit: INVITATIONS_MAX })).invitations);
+  /** Whether the session can move to a router at another address. */
+  readonly canFailOver: boolean;
   connected = true;
   /** Why the session cannot reconnect, if that is known. */
   obstacle: unknown;
-  /** Increases whenever one of the user's groups or invitations may have changed. */
-  groupChanges = 0;
+
   blocked: Set<string> = new Set();
-  /** Empty until they are known. */
-  scopes: string[] = [];
+
   /** Gets the failures that belong to no view. */
-  onFailure: (error: unknown) => void = () => {};
+  onFailure: (error: unknown) => void = this.overlays.fail;
+  #lastRoom: Saved<string>;
   #presence: Map<string, Presence> = new Map();
   #changeListeners: Set<(room: string | undefined) => void> = new Set();
   #watched = "-";
   #closed = false;
 
-  static async open({ urls, token, functions = {}, onEnded, onObstacle }: SessionOptions) {
+  static async open(options: SessionOptions) {
+    const { urls, token, onEnded, onObstacle } = options;
     let session: ChatSession | undefined = undefined;
     const client = await connect({
       url: urls,
@@ -75,31 +104,38 @@ export class ChatSession extends Store {
         else if (!isTemporary(error)) session.onFailure(error);
       },
     });
-    session = new ChatSession(client, functions);
+    session = new ChatSession(client, options);
     return session;
   }
 
-  constructor(client: PeerLinkClient, functions: Pick<TimelineOptions, "send" | "edit">) {
+  constructor(client: PeerLinkClient, { urls, functions = {}, tab, resume, showsAccounts, isQueue }: SessionOptions) {
     super();
     this.client = client;
     this.name = client.name;
     this.http = client.http;
     this.storage = storageOf(client.name);
-    this.people = new People(client.http);
+    this.people = new People(client.http, showsAccounts);
     this.drafts = new Drafts(this.storage);
     this.conversations = client.conversationList({ pageSize: 200, maxBody: 0, threads: "apart" });
     this.threads = client.threadList();
     this.timelines = new Timelines(client, this.storage, functions);
+    this.rooms = new Rooms(this, isQueue);
+    this.canFailOver = urls.length > 1;
+    this.#lastRoom = new Saved("localStorage", `${this.storage}last-room`, "");
+    if (tab) this.navigation.attach(tab, "#");
+    if (resume?.name === this.name) this.navigation.go(resume.route);
     this.conversations.subscribe((rooms) => {
       for (const { group, name, displayName } of rooms) if (!group) this.people.learn(name, displayName);
       if (rooms.length < ROOMS_MAX && !this.conversations.error) void this.conversations.loadMore();
+      this.rooms.listChanged();
       this.#watch();
     });
-    void this.#loadAccount();
+    void this.#loadBlocks();
   }
 
   close() {
     this.#closed = true;
+    this.navigation.detach();
     this.timelines.save();
     void this.client.close({ timeoutMs: 1_000 });
   }
@@ -120,6 +156,22 @@ export class ChatSession extends Store {
     const person = room ? otherPerson(room) : name;
     if (person) return this.people.nameOf(person);
     return `${room?.channel ? "#" : ""}${room?.displayName ?? name}`;
+  }
+
+  /** Notes the room that the next visit starts in. */
+  rememberRoom(name: string) {
+    if (this.listed(name)) this.#lastRoom.value = name;
+  }
+
+  /** Returns what to show if the address names nothing. */
+  startRoute(): Route {
+    const rooms = this.conversations.items;
+    const room =
+      this.listed(this.#lastRoom.value) ??
+      rooms.find(({ name, displayName }) => (displayName ?? name) === "general") ??
+      rooms.find(({ channel }) => channel) ??
+      rooms[0];
+    return room ? { room: room.name } : { view: "browse" };
   }
 
   /** Returns the numbers for the badges. `total` is the one in the page's title. */
@@ -147,27 +199,25 @@ export class ChatSession extends Store {
     void this.threads.refresh();
   }
 
-  /** Reads the lists again after the user has joined, left or changed a group. */
-  async groupsChanged() {
-    this.groupChanges++;
-    this.changed();
+  /** Reads a group and the lists again after the user has joined, left or changed it. */
+  async groupChanged(name: string) {
+    this.#reloadGroups(name);
     await this.conversations.refresh();
   }
 
-  /** Calls the listener when stored messages of a room may have changed, and without a room if those of any may have. Returns its undo. */
+  /**
+   * Calls the listener when stored messages of a room may have changed, and without a room if those of any may have.
+   * Returns its undo.
+   */
   onMessagesChanged(listener: (room: string | undefined) => void) {
     this.#changeListeners.add(listener);
     return () => void this.#changeListeners.delete(listener);
   }
 
-  async #loadAccount() {
+  async #loadBlocks() {
     try {
-      const [{ scopes }, blocks] = await Promise.all([
-        this.http.me(),
-        this.http.blocks.list({ limit: BLOCKED_MAX }).catch(() => undefined),
-      ]);
-      this.scopes = scopes;
-      if (blocks) this.blocked = new Set(blocks.blocked.map(({ peer }) => peer));
+      const { blocked } = await this.http.blocks.list({ limit: BLOCKED_MAX });
+      this.blocked = new Set(blocked.map(({ peer }) => peer));
       this.changed();
     } catch {
       // The next connection reads them again.
@@ -192,18 +242,20 @@ export class ChatSession extends Store {
       onChanged: ({ conversation, lastSequence }) => {
         if (!lastSequence) this.#changeListeners.forEach((listener) => listener(roomOf(conversation, this.name)));
       },
-      onGroupChanged: () => {
-        this.groupChanges++;
-        this.changed();
-      },
+      onGroupChanged: ({ conversation }) => this.#reloadGroups(conversation),
     });
   }
 
+  /** Reads one group again, or without a name all that are on the screen. */
+  #reloadGroups(name?: string) {
+    this.rooms.reload(name);
+    void this.invitations.reload();
+  }
+
   #catchUp() {
-    this.groupChanges++;
-    this.changed();
+    this.#reloadGroups();
     this.#changeListeners.forEach((listener) => listener(undefined));
-    void this.#loadAccount();
+    void this.#loadBlocks();
   }
 
   #setConnected(connected: boolean, obstacle?: unknown) {

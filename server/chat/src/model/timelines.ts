@@ -7,7 +7,7 @@ export interface TimelinePlace {
   thread: number | "none";
 }
 
-export interface Held {
+interface Held {
   timeline: Timeline;
   key: string;
   isOpen: boolean;
@@ -20,8 +20,9 @@ const SAVED_LENGTH_MAX = 1_500_000;
 const isUnfinished = (timeline: Timeline) => timeline.items.some((item) => item.pending || item.changing || item.error);
 
 /**
- * The open timelines, and those with unfinished sends or changes. The latter keep running after the user has left their room, and are
- * saved in the browser. The next page takes them over. If their tab is still open, both repeat a send, and its key makes it arrive once.
+ * The open timelines, and those with unfinished sends or changes. The latter keep running after the user has left their
+ * room, and are saved in the browser. The next page takes them over. If their tab is still open, both repeat a send,
+ * and its key makes it arrive once.
  */
 export class Timelines {
   #client;

@@ -77,12 +77,6 @@ export function inPlainWords(error: unknown) {
   return BY_CODE[code] ?? BY_CATEGORY[category] ?? "Something went wrong. Try again.";
 }
 
-/** Whether a request that failed with this error may succeed when it is repeated. */
-export function isTemporary(error: unknown) {
-  const { retryable, code } = detailsOf(error);
-  return retryable === true || code === "OUTCOME_UNKNOWN";
-}
-
 /** Replaces the errors with these codes by refusals that fit the action. */
 export function explaining(sentences: Record<string, string>) {
   return (error: unknown) => {

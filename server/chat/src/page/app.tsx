@@ -1,34 +1,26 @@
 // The two roots: the app that signs its user in, and the chat of a page that supplies a token.
 import { describe, detailsOf } from "@peerlink/ui/errors.ts";
-import { useStore } from "@peerlink/ui/hooks.ts";
+import { useOwned, useStore } from "@peerlink/ui/hooks.ts";
 import { Saved } from "@peerlink/ui/saved.ts";
 import { Empty, Loading } from "@peerlink/ui/states.tsx";
-import { useEffect, useLayoutEffect, useMemo, useState } from "preact/hooks";
+import { useEffect, useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
+import { browserTab } from "../browser/tab.ts";
 import type { Host } from "../context.ts";
+import { Account, isRefusal } from "../model/account.ts";
 import { Connection, type Site } from "../model/connection.ts";
-import { Navigation } from "../model/routes.ts";
-import type { SessionOptions } from "../model/session.ts";
+import type { ChatSession, SessionOptions } from "../model/session.ts";
 import { Shell } from "../shell.tsx";
-import { Account, isRefusal } from "./account.ts";
 import { Card, LinkScreen, SignInScreen } from "./welcome.tsx";
 
 const REFUSED_RETRY_MS = 10_000;
 const savedTheme = new Saved("localStorage", "chat.theme", "");
 
-/** Creates an object for as long as the inputs stay the same, and then closes it. */
-function useOwned<T extends { close: () => void } | undefined>(create: () => T, inputs: unknown[]) {
-  const owned = useMemo(create, inputs);
-  useLayoutEffect(() => () => owned?.close(), [owned]);
-  return owned;
-}
-
 export function SignInApp({ site, onTheme }: { site: Site; onTheme: (theme: string) => void }) {
-  const account = useStore(useOwned(() => new Account(site), [site]));
-  const navigation = useOwned(() => new Navigation("#"), []);
+  const account = useStore(useOwned(() => new Account(site, browserTab), [site]));
   const token = account.credential?.token;
   const [attempts, setAttempts] = useState(0);
   const connection = useStore(
-    useOwned(() => (token ? new Connection(site, { token }) : undefined), [site, token, attempts]),
+    useOwned(() => (token ? new Connection(site, { token, tab: browserTab }) : undefined), [site, token, attempts]),
   );
   const session = connection?.session;
   useStore(session?.people);
@@ -48,13 +40,10 @@ export function SignInApp({ site, onTheme }: { site: Site; onTheme: (theme: stri
     [account, theme],
   );
   useEffect(() => void (session || showStatus(0, "")), [session]);
-  const shell = useMemo(
-    () => session && <Shell key={session} session={session} navigation={navigation} host={host} />,
-    [session, host],
-  );
+  const shell = useMemo(() => session && <Shell key={session} session={session} host={host} />, [session, host]);
 
   if (account.finishing) return <Loading />;
-  if (account.link)
+  if (account.link) {
     return (
       <LinkScreen
         key={account.link.secret}
@@ -63,8 +52,10 @@ export function SignInApp({ site, onTheme }: { site: Site; onTheme: (theme: stri
         signedInAs={session?.people.nameOf(session.name)}
       />
     );
-  if (!connection || (account.isStranded && !session && (refused || !connection.ended)))
+  }
+  if (!connection || (account.isStranded && !session && (refused || !connection.ended))) {
     return <SignInScreen account={account} />;
+  }
   if (refused) return <Connecting error={undefined} />;
   if (!connection.ended) return shell ?? <Connecting error={connection.error} />;
   return (
@@ -88,14 +79,19 @@ export function EmbeddedApp({
   token,
   functions,
 }: { site: Site; host: Host } & Pick<SessionOptions, "token" | "functions">) {
-  const navigation = useOwned(() => new Navigation(), [host.room]);
+  const last = useRef<ChatSession | undefined>(undefined);
   const [attempts, setAttempts] = useState(0);
-  const { session, error, ended } = useStore(
-    useOwned(() => new Connection(site, { token, functions }), [site, token, attempts]),
-  );
+  const connect = () => {
+    const resume = last.current && { name: last.current.name, route: last.current.navigation.route };
+    return new Connection(site, { token, functions, resume });
+  };
+  const { session, error, ended } = useStore(useOwned(connect, [site, token, attempts]));
+  last.current = session ?? last.current;
+  // The route belongs to the room that the element showed.
+  useLayoutEffect(() => () => last.current?.navigation.go({}), [host.room]);
   // The user's sentence names no cause, so the page's developer gets the error here.
   useEffect(() => void (error && console.warn("peerlink-chat:", error)), [detailsOf(error).code]);
-  if (session) return <Shell key={session} session={session} navigation={navigation} host={host} />;
+  if (session) return <Shell key={session} session={session} host={host} />;
   if (!ended) return <Connecting error={error} />;
   return (
     <Empty icon="alert" title="The chat has stopped">

@@ -3,11 +3,11 @@ import { describe, detailsOf } from "@peerlink/ui/errors.ts";
 import { fieldsOf } from "@peerlink/ui/forms.ts";
 import { useAction, usePoll } from "@peerlink/ui/hooks.ts";
 import { Icon } from "@peerlink/ui/icon.tsx";
+import { Initials } from "@peerlink/ui/initials.tsx";
 import { ErrorNote, Loading, polled } from "@peerlink/ui/states.tsx";
 import type { ComponentChildren } from "preact";
 import { useEffect } from "preact/hooks";
-import { Initials } from "../ui/person.tsx";
-import type { Account, OpenedLink } from "./account.ts";
+import type { Account, OpenedLink } from "../model/account.ts";
 
 export function Card({
   title,
@@ -34,7 +34,7 @@ export function Card({
 }
 
 export function SignInScreen({ account }: { account: Account }) {
-  const methods = usePoll(async () => (await (await account.api()).methods()).issuers, []);
+  const methods = usePoll(() => account.methods(), []);
   const start = useAction((issuer: string) => account.startWithProvider(issuer));
   return (
     <Card title="Sign in to chat">
@@ -47,13 +47,14 @@ export function SignInScreen({ account }: { account: Account }) {
       )}
       {polled(methods, (issuers) => {
         const providers = issuers.filter(({ provider }) => provider);
-        if (issuers.length === 0)
+        if (issuers.length === 0) {
           return (
             <p class="muted">
               Signing in has not been set up here yet. The person who runs this chat can turn it on, as the manual's
               page "Signing in" shows.
             </p>
           );
+        }
         return (
           <>
             {providers.map(({ issuer, provider }) => (
@@ -86,15 +87,7 @@ export function LinkScreen({
   link: OpenedLink;
   signedInAs: string | undefined;
 }) {
-  const preview = usePoll(async () => {
-    const api = await account.api();
-    const previewed = await api.previewLink(link.secret);
-    // A link for new users is also an invitation to sign in through its issuer's provider.
-    const provider = previewed.name
-      ? undefined
-      : (await api.methods()).issuers.find(({ issuer }) => issuer === previewed.issuer)?.provider;
-    return { ...previewed, provider };
-  }, []);
+  const preview = usePoll(() => account.previewLink(link.secret), []);
   const start = useAction((issuer: string) => account.startWithProvider(issuer, link.secret));
   const redeem = useAction((displayName: string | undefined) => account.redeemLink(displayName));
   // The page was reloaded before the answer to its click arrived.

@@ -1,8 +1,8 @@
 import { Icon, IconButton } from "@peerlink/ui/icon.tsx";
 import { useState } from "preact/hooks";
+import { type Attachment, attachmentOf } from "../browser/files.ts";
 import { useChat } from "../context.ts";
-import { type Attachment, attachmentOf, safeName } from "../model/files.ts";
-import { isPicture } from "../model/messages.ts";
+import { isPicture, safeName } from "../model/messages.ts";
 import { Refusal } from "../model/words.ts";
 import { usePictureUrl } from "./attachments.tsx";
 
@@ -18,8 +18,9 @@ export function useAttaching(onUploaded: (link: string) => void) {
   const [preparing, setPreparing] = useState(0);
 
   const add = async (files: File[]) => {
-    if (ready.length + files.length > ATTACHMENTS_MAX)
+    if (ready.length + files.length > ATTACHMENTS_MAX) {
       return overlays.fail(new Refusal(`Attach at most ${ATTACHMENTS_MAX} files at a time.`));
+    }
     setPreparing((count) => count + 1);
     for (const file of files) {
       try {

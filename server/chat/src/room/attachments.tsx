@@ -3,18 +3,15 @@ import { Dialog } from "@peerlink/ui/dialog.tsx";
 import { fileSize } from "@peerlink/ui/format.ts";
 import { useAction, useSeen } from "@peerlink/ui/hooks.ts";
 import { Icon } from "@peerlink/ui/icon.tsx";
-import type { HttpApi, TimelineItem } from "peerlink";
+import type { TimelineItem } from "peerlink";
 import { useEffect, useRef, useState } from "preact/hooks";
+import { download } from "../browser/files.ts";
 import { useChat } from "../context.ts";
-import { download, safeName } from "../model/files.ts";
-import { mediaType } from "../model/messages.ts";
+import { mediaType, readBody, safeName } from "../model/messages.ts";
 
 const WIDTH_MAX = 420;
 const HEIGHT_MAX = 320;
 const SIDE_MIN = 48;
-
-const bytesOf = async (http: HttpApi, message: TimelineItem): Promise<Uint8Array<ArrayBuffer>> =>
-  !message.pending && message.omittedBytes ? http.body(message.id) : new Uint8Array(message.body);
 
 /**
  * Returns an address for a picture's bytes while the component lives. `failed` is set if they cannot be read.
@@ -56,7 +53,7 @@ export function Picture({ message }: { message: TimelineItem }) {
   const { session, overlays, host } = useChat();
   const frame = useRef<HTMLButtonElement>(null);
   const [attempts, setAttempts] = useState(0);
-  const read = () => bytesOf(session.http, message);
+  const read = () => readBody(session, message);
   const { url, failed } = usePictureUrl(useSeen(frame) ? read : undefined, message.contentType, [
     attempts,
     !message.pending && message.editedAt?.getTime(),
@@ -64,12 +61,12 @@ export function Picture({ message }: { message: TimelineItem }) {
   const name = safeName(message.headers.filename ?? "picture");
   const onClick = () => {
     if (failed) setAttempts(attempts + 1);
-    else if (host.openFile && !message.pending)
+    else if (host.openFile && !message.pending) {
       read().then(
         (bytes) => host.openFile?.({ id: message.id, name, contentType: message.contentType, bytes }),
         overlays.fail,
       );
-    else overlays.open(PictureDialog, { name, contentType: message.contentType, read });
+    } else overlays.open(PictureDialog, { name, contentType: message.contentType, read });
   };
   return (
     <button
@@ -116,10 +113,7 @@ export function FileCard({ message }: { message: TimelineItem }) {
   const name = safeName(message.headers.filename);
   const open = useAction(async () => {
     const file = { id: message.pending ? "" : message.id, name, contentType: message.contentType };
-    await bytesOf(session.http, message).then(
-      (bytes) => (host.openFile ?? download)({ ...file, bytes }),
-      overlays.fail,
-    );
+    await readBody(session, message).then((bytes) => (host.openFile ?? download)({ ...file, bytes }), overlays.fail);
   });
   return (
     <button type="button" class="file" aria-busy={open.busy} onClick={open.run}>

@@ -1,35 +1,37 @@
 import { folded } from "@peerlink/ui/format.ts";
 import { isComposing } from "@peerlink/ui/forms.ts";
+import { usePicker } from "@peerlink/ui/picker.tsx";
 import { useState } from "preact/hooks";
 import { useChat } from "../context.ts";
 import type { Draft } from "../model/drafts.ts";
 import { typedMention } from "../model/mentions.ts";
+import type { Room } from "../model/room.ts";
+import { usePeopleSearch } from "../ui/people-search.ts";
 import { Avatar, Name } from "../ui/person.tsx";
-import { usePeopleSearch, usePicker } from "../ui/picker.tsx";
 
 /**
  * Offers the members whose name starts with what follows an at sign.
- * `group` is undefined in a direct conversation, which needs no mentions.
+ * `room` is undefined in a direct conversation, which needs no mentions.
  */
 export function useCompletion({
   id,
-  group,
+  room,
   draft,
   caret,
   onComplete,
 }: {
   id: string;
-  group: string | undefined;
+  room: Room | undefined;
   draft: Draft;
   caret: number;
   onComplete: (draft: Draft, caret: number) => void;
 }) {
   const { session } = useChat();
   const [dismissedAt, setDismissedAt] = useState(-1);
-  const found = group ? typedMention(draft.text, caret) : undefined;
+  const found = room ? typedMention(draft.text, caret) : undefined;
   const isPicked = found && draft.picked.some(([name]) => found.prefix.startsWith(`${name} `));
   const typed = found && !isPicked && found.start !== dismissedAt ? found : undefined;
-  const search = usePeopleSearch(typed?.prefix, group);
+  const search = usePeopleSearch(typed?.prefix, room);
   const prefix = folded(typed?.prefix ?? "");
 
   const complete = (peer: string) => {
@@ -63,8 +65,9 @@ export function useCompletion({
 
   /** Returns true if the list has used the key. */
   const onKeyDown = (event: KeyboardEvent) => {
-    if (options.length === 0 || isComposing(event) || (event.key !== "Tab" && event.key !== "Escape"))
+    if (options.length === 0 || isComposing(event) || (event.key !== "Tab" && event.key !== "Escape")) {
       return picker.onKeyDown(event);
+    }
     event.preventDefault();
     event.stopPropagation();
     if (event.key === "Tab") picker.chooseActive();

@@ -4,10 +4,11 @@ import { Icon, IconButton } from "@peerlink/ui/icon.tsx";
 import type { Timeline } from "peerlink";
 import { useImperativeHandle, useLayoutEffect, useRef, useState } from "preact/hooks";
 import { useChat } from "../context.ts";
-import { EmojiPicker } from "../dialogs/emoji-picker.tsx";
+import { EmojiPicker } from "../dialogs/on-demand.tsx";
 import { type Draft, NO_DRAFT } from "../model/drafts.ts";
 import { mentionsIn } from "../model/mentions.ts";
 import { MARKDOWN } from "../model/messages.ts";
+import type { Room } from "../model/room.ts";
 import { useAttaching } from "./attaching.tsx";
 import { useCompletion } from "./completion.tsx";
 import { Quotation } from "./quotation.tsx";
@@ -28,17 +29,18 @@ export function useFittedHeight(input: { current: HTMLTextAreaElement | null }, 
   }, [text]);
 }
 
-export interface ComposerProps {
+interface ComposerProps {
   timeline: Timeline;
-  isGroup: boolean;
-  isQueue: boolean;
+  room: Room;
   placeholder: string;
   editLast: () => void;
   handle: { current: ComposerHandle | null };
 }
 
-export function Composer({ timeline, isGroup, isQueue, placeholder, editLast, handle }: ComposerProps) {
+export function Composer({ timeline, room, placeholder, editLast, handle }: ComposerProps) {
   const { session, overlays, host } = useChat();
+  const { isQueue } = room;
+  const hasMentions = room.isGroup && !isQueue;
   const inThread = timeline.thread !== "none";
   const key = inThread ? `${timeline.name}/${timeline.thread}` : timeline.name;
   const input = useRef<HTMLTextAreaElement>(null);
@@ -62,7 +64,7 @@ export function Composer({ timeline, isGroup, isQueue, placeholder, editLast, ha
   const attaching = useAttaching((link) => insert(`${link} `));
   const completion = useCompletion({
     id: inThread ? "thread-names" : "room-names",
-    group: isGroup ? timeline.name : undefined,
+    room: hasMentions ? room : undefined,
     draft,
     caret: caret.at,
     onComplete: change,
@@ -88,7 +90,7 @@ export function Composer({ timeline, isGroup, isQueue, placeholder, editLast, ha
   const canSend = !attaching.isBusy && (draft.text.trim() !== "" || attaching.ready.length > 0);
   const textOptions = () => {
     const { text, picked, quote: inReplyTo } = session.drafts.get(key);
-    const mentions = isGroup ? mentionsIn(text, picked, session.people.unique()) : [];
+    const mentions = hasMentions ? mentionsIn(text, picked, session.people.unique()) : [];
     return { contentType: isQueue ? undefined : MARKDOWN, inReplyTo, mentions, thread: timeline.root };
   };
   const Buttons = host.extras?.ComposerButtons;
@@ -97,8 +99,9 @@ export function Composer({ timeline, isGroup, isQueue, placeholder, editLast, ha
     const { text, quote: inReplyTo } = session.drafts.get(key);
     if (attaching.isBusy || !(text.trim() || attaching.ready.length > 0)) return;
     if (text.trim()) timeline.send(text.trimEnd(), textOptions()).catch(overlays.fail);
-    for (const { body, ...options } of attaching.ready)
+    for (const { body, ...options } of attaching.ready) {
       timeline.send(body, { ...options, inReplyTo: text.trim() ? undefined : inReplyTo }).catch(overlays.fail);
+    }
     session.timelines.save();
     attaching.clear();
     change(NO_DRAFT);
@@ -132,8 +135,9 @@ export function Composer({ timeline, isGroup, isQueue, placeholder, editLast, ha
     if (
       !event.clipboardData?.files.length ||
       (event.clipboardData.types.includes("text/html") && event.clipboardData.getData("text/plain"))
-    )
+    ) {
       return;
+    }
     event.preventDefault();
     void attaching.add([...event.clipboardData.files]);
   };
@@ -183,9 +187,7 @@ export function Composer({ timeline, isGroup, isQueue, placeholder, editLast, ha
           class="wide-only"
           onClick={(event: Event) => overlays.open(EmojiPicker, { anchor: anchorOf(event), onPick: insert })}
         />
-        {Buttons && (
-          <Buttons name={timeline.name} text={draft.text} options={textOptions} clear={() => change(NO_DRAFT)} />
-        )}
+        {Buttons && <Buttons room={room} text={draft.text} options={textOptions} clear={() => change(NO_DRAFT)} />}
         <button
           class="icon-button send"
           title="Send"

@@ -5,12 +5,12 @@ import type { Timeline } from "peerlink";
 import type { ComponentChildren } from "preact";
 import { useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
 import { useChat } from "../context.ts";
-import { isAdmin } from "../model/rooms.ts";
+import type { Room } from "../model/room.ts";
 import type { TimelinePlace } from "../model/timelines.ts";
 import { Composer, type ComposerHandle } from "./composer.tsx";
 import { isEditable } from "./message-actions.tsx";
 import { MessageList, type Place } from "./message-list.tsx";
-import type { RoomFacts } from "./room.tsx";
+import { Obstacle } from "./obstacle.tsx";
 
 /**
  * Opens a timeline at a linked message, at the first unread one, or at its end.
@@ -45,7 +45,7 @@ export function useOpenTimeline(
 
 export interface ConversationProps {
   open: ReturnType<typeof useOpenTimeline>;
-  room: RoomFacts;
+  room: Room;
   label: string;
   placeholder: string;
   /** Renders what stands above the first message. */
@@ -60,7 +60,7 @@ export function Conversation({
   start,
 }: ConversationProps) {
   const { session, host } = useChat();
-  const { info, isGroup, isChannel, isQueue, obstacle } = room;
+  const { isAdmin, isChannel, isQueue, obstacle } = room;
   const AboveComposer = host.extras?.AboveComposer;
   const composer = useRef<ComposerHandle>(null);
   const [editing, setEditing] = useState<string | undefined>(undefined);
@@ -74,13 +74,13 @@ export function Conversation({
     return {
       timeline,
       canWrite,
-      isAdmin: isAdmin(info),
+      isAdmin,
       hasTicks: !isChannel,
       isQueue,
       edit,
       quote: (id: string) => composer.current?.quote(id),
     };
-  }, [timeline, canWrite, isAdmin(info), isChannel, isQueue]);
+  }, [timeline, canWrite, isAdmin, isChannel, isQueue]);
 
   const editLast = () =>
     setEditing(
@@ -108,20 +108,11 @@ export function Conversation({
         editing={editing}
       />
       <div class="below">
-        {AboveComposer && timeline.thread === "none" && <AboveComposer name={timeline.name} />}
+        {AboveComposer && timeline.thread === "none" && <AboveComposer room={room} />}
         {obstacle ? (
-          <div class="obstacle" role="status">
-            {obstacle}
-          </div>
+          <Obstacle room={room} />
         ) : (
-          <Composer
-            timeline={timeline}
-            isGroup={isGroup && !isQueue}
-            isQueue={isQueue}
-            placeholder={placeholder}
-            editLast={editLast}
-            handle={composer}
-          />
+          <Composer timeline={timeline} room={room} placeholder={placeholder} editLast={editLast} handle={composer} />
         )}
         <Typists timeline={timeline} />
       </div>

@@ -1,7 +1,8 @@
+import { copyText } from "@peerlink/ui/clipboard.ts";
 import { anchorOf, ConfirmDialog, Menu } from "@peerlink/ui/dialog.tsx";
 import { IconButton } from "@peerlink/ui/icon.tsx";
 import { useChat } from "../context.ts";
-import { EmojiPicker } from "../dialogs/emoji-picker.tsx";
+import { EmojiPicker } from "../dialogs/on-demand.tsx";
 import { isText, type Message, routeTo } from "../model/messages.ts";
 import type { Place } from "./message-list.tsx";
 
@@ -37,9 +38,13 @@ export function MessageActions({ message, place }: { message: Message; place: Pl
     isText(message.contentType) && {
       icon: "copy",
       label: "Copy text",
-      run: () => overlays.copy(message.text, "Text copied"),
+      run: () => copyText(message.text, "Text copied").then(overlays.toast),
     },
-    navigation.hasAddresses && { icon: "link", label: "Copy link", run: () => overlays.copy(address(), "Link copied") },
+    navigation.hasAddresses && {
+      icon: "link",
+      label: "Copy link",
+      run: () => copyText(address(), "Link copied").then(overlays.toast),
+    },
     ...(host.extras?.messageItems?.(message) ?? []),
     (message.sender === session.name || isAdmin) && { icon: "trash", label: "Delete", danger: true, run: askToDelete },
   ];

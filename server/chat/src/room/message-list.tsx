@@ -23,7 +23,7 @@ export interface Place {
 /** Messages of one author within this time form one block. */
 const BLOCK_MS = 5 * 60_000;
 
-export interface ListProps {
+interface ListProps {
   place: Place;
   label: string;
   /** Stands above the first message. */
@@ -124,7 +124,8 @@ export function MessageList({ place, label, start, firstUnread, target, editing 
       ? !sameDay(previous.sentAt, message.sentAt)
       : timeline.thread === "none" && !timeline.hasOlder;
     const id = message.pending ? undefined : message.id;
-    // With components as the list's children, Preact would move every row when the first ones leave, and so end a selection of text.
+    // With components as the list's children, Preact would move every row when the first ones leave, and so end a
+    // selection of text.
     return (
       <li key={message.key}>
         {isNewDay && (

@@ -16,7 +16,7 @@ import type { Place } from "./message-list.tsx";
 import { Quotation } from "./quotation.tsx";
 import { tick, ticks } from "./ticks.tsx";
 
-export interface RowProps {
+interface RowProps {
   message: TimelineItem;
   place: Place;
   /** Starts an author's block. */

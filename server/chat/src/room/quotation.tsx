@@ -1,7 +1,7 @@
 import { usePoll, useSeen } from "@peerlink/ui/hooks.ts";
 import { useRef } from "preact/hooks";
 import { useChat } from "../context.ts";
-import { excerpt, fromStored, type Message, routeTo } from "../model/messages.ts";
+import { excerpt, type Message, readMessage, routeTo } from "../model/messages.ts";
 import { Name } from "../ui/person.tsx";
 
 /**
@@ -12,10 +12,7 @@ export function Quotation({ id, known }: { id: string; known?: Message }) {
   const { session, navigation } = useChat();
   const element = useRef<HTMLButtonElement>(null);
   const isNeeded = useSeen(element) && !known;
-  const { data, error } = usePoll(
-    async () => (isNeeded ? fromStored(await session.http.message(id, { max_body: 0 })) : undefined),
-    [id, isNeeded],
-  );
+  const { data, error } = usePoll(async () => (isNeeded ? readMessage(session, id) : undefined), [id, isNeeded]);
   const message = known ?? data;
   const content = message && !session.blocked.has(message.sender) && (
     <>

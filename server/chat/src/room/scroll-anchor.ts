@@ -3,7 +3,10 @@ const END_TOLERANCE_PX = 24;
 /** The top of a message can move, because it loses its heading when an older one joins its block. */
 const bottomOf = (message: Element) => message.getBoundingClientRect().bottom;
 
-/** Keeps a message list at its end, or keeps the same message in the same place while others are added and removed around it. */
+/**
+ * Keeps a message list at its end, or keeps the same message in the same place while others are added and removed
+ * around it.
+ */
 export class ScrollAnchor {
   atEnd = true;
   /** Whether the rendered list ends with the conversation's newest message. */

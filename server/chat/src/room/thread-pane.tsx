@@ -1,29 +1,29 @@
 import { counted } from "@peerlink/ui/format.ts";
-import { usePoll, useStore } from "@peerlink/ui/hooks.ts";
+import { useStore } from "@peerlink/ui/hooks.ts";
 import { Icon } from "@peerlink/ui/icon.tsx";
 import { Failure, Loading } from "@peerlink/ui/states.tsx";
-import { useEffect, useMemo } from "preact/hooks";
+import { useMemo } from "preact/hooks";
 import { useChat } from "../context.ts";
-import { fromStored } from "../model/messages.ts";
+import type { Room } from "../model/room.ts";
+import { Thread } from "../model/thread.ts";
 import { Link } from "../ui/link.tsx";
 import { Conversation, type ConversationProps, useOpenTimeline } from "./conversation.tsx";
 import { MessageRow } from "./message.tsx";
-import type { RoomFacts } from "./room.tsx";
 
-export function ThreadPane({ room, root, at }: { room: RoomFacts; root: number; at?: number }) {
+export function ThreadPane({ room, root, at }: { room: Room; root: number; at?: number }) {
   const { session, navigation, overlays } = useChat();
-  const id = `${room.conversation}/${root}`;
-  const followed = useStore(session.threads).items.find(({ key }) => key === id);
+  const thread = useStore(useMemo(() => new Thread(session, room, root), [room.conversation]));
   const linked = at && at !== root ? { sequence: at, marked: true } : undefined;
-  const open = useOpenTimeline({ name: room.name, thread: root }, room.conversation, followed?.firstUnread, linked);
+  const open = useOpenTimeline(
+    { name: room.name, thread: root },
+    room.conversation,
+    thread.listed?.firstUnread,
+    linked,
+  );
   const { timeline } = open;
 
-  const thread = usePoll(() => session.http.thread(id, { max_body: 0 }), [followed !== undefined]);
-  useEffect(() => session.onMessagesChanged((name) => (name ?? room.name) === room.name && thread.reload()), []);
-  const message = useMemo(() => thread.data?.root && fromStored(thread.data.root), [JSON.stringify(thread.data?.root)]);
-  const following = thread.data?.following;
-  const toggle = () => session.http[following ? "leaveThread" : "followThread"](id).then(thread.reload, overlays.fail);
-  const replies = thread.data?.replies ?? 0;
+  const { root: message, following, replies = 0 } = thread.data ?? {};
+  const toggle = () => thread.setFollowing(!following).catch(overlays.fail);
 
   const start: ConversationProps["start"] = (place, editing) => (
     <>

@@ -10,8 +10,8 @@ export function tick(state: string, icon: string, label: string) {
 }
 
 /**
- * Shows the state that all recipients have reached, apart from those who left. A channel has no recipients, and shows nothing.
- * An expired job is lost, but an expired message stays unread in the history.
+ * Shows the state that all recipients have reached, apart from those who left. A channel has no recipients, and shows
+ * nothing. An expired job is lost, but an expired message stays unread in the history.
  */
 export function ticks({ SENT, DELIVERED, READ, FAILED, EXPIRED, CANCELLED }: StateCounts = {}, isJob: boolean = false) {
   if ((FAILED || (EXPIRED && isJob)) && !(SENT || DELIVERED || READ)) return tick("failed", "alert", "Not delivered");

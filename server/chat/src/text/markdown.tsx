@@ -3,7 +3,9 @@ import { Lexer, type MarkedToken, type Token, type Tokens } from "marked";
 import { type ComponentChildren, h } from "preact";
 import { codeBlock, type Decorate, link, renderPlain } from "./plain.tsx";
 
-/** The lexer can scan a paragraph again for each of its markers. This bounds their product, in all paragraphs together. */
+/**
+ * The lexer can scan a paragraph again for each of its markers. This bounds their product, in all paragraphs together.
+ */
 const WORK_MAX = 1_000_000;
 const CELLS_MAX = 2_000;
 const LINES_MAX = 1_000;

@@ -1,11 +1,9 @@
 import { useStore } from "@peerlink/ui/hooks.ts";
 import { Icon } from "@peerlink/ui/icon.tsx";
+import { Initials } from "@peerlink/ui/initials.tsx";
 import type { ConversationItem } from "peerlink";
 import { useChat } from "../context.ts";
-import { otherPerson } from "../model/rooms.ts";
-
-const hueOf = (name: string) =>
-  [...name].reduce((hue, character) => (hue * 47 + character.charCodeAt(0) * 13) % 360, 0);
+import { otherPerson } from "../model/attention.ts";
 
 export function Name({ peer }: { peer: string }) {
   const people = useStore(useChat().session.people);
@@ -28,34 +26,11 @@ export function Avatar({ peer, size, online }: { peer: string; size?: "small" | 
   return <Initials name={people.nameOf(peer)} seed={peer} size={size} online={online} />;
 }
 
-export function Initials({
-  name,
-  seed,
-  size,
-  online,
-}: {
-  name: string;
-  seed: string;
-  size?: "small" | "large";
-  online?: boolean;
-}) {
-  const letters = (name.match(/(?<!\S)[\p{L}\p{N}]/gu) ?? []).slice(0, size === "small" ? 1 : 2);
-  return (
-    <span
-      class={`avatar ${size ?? ""}`}
-      style={{ "--hue": String(hueOf(seed)) }}
-      data-initials={letters.join("").toUpperCase()}
-    >
-      {online && <span class="online" role="img" aria-label="online" />}
-    </span>
-  );
-}
-
 /** The sign and the name of a conversation. */
 export function RoomLabel({ room }: { room: ConversationItem }) {
   const { session } = useChat();
   const person = otherPerson(room);
-  if (!person)
+  if (!person) {
     return (
       <>
         <Icon name={room.channel ? "hash" : "groups"} />
@@ -64,6 +39,7 @@ export function RoomLabel({ room }: { room: ConversationItem }) {
         </span>
       </>
     );
+  }
   return (
     <>
       <Avatar peer={person} size="small" online={session.presenceOf(person)?.state === "ONLINE"} />

@@ -3,34 +3,21 @@ import { valueOf } from "@peerlink/ui/forms.ts";
 import { usePoll, useStore } from "@peerlink/ui/hooks.ts";
 import { Icon } from "@peerlink/ui/icon.tsx";
 import { Empty, polled } from "@peerlink/ui/states.tsx";
-import type { GroupInfo, HttpApi } from "peerlink";
+import type { GroupInfo } from "peerlink";
 import { useState } from "preact/hooks";
 import { useChat } from "../context.ts";
-import { CreateChannelDialog } from "../dialogs/channel-forms.tsx";
-import { join } from "../room/room.tsx";
+import { CreateChannelDialog } from "../dialogs/on-demand.tsx";
+import { CHANNELS_MAX, publicChannels } from "../model/channels.ts";
 import { Link } from "../ui/link.tsx";
 import { Page } from "./page.tsx";
 
-const CHANNELS_MAX = 2_000;
-const PAGES_MAX = 50;
 const SHOWN_MAX = 200;
-
-/** Reads the channels that anyone can join, the largest first. */
-export async function publicChannels(http: HttpApi) {
-  const channels: GroupInfo[] = [];
-  for (let pages = 0, after; pages < PAGES_MAX && channels.length < CHANNELS_MAX; pages++) {
-    const page = await http.publicGroups({ after, limit: 500, order: "members" });
-    channels.push(...page.groups);
-    if (!(after = page.cursor)) break;
-  }
-  return channels.sort((one, other) => other.members - one.members);
-}
 
 export function BrowseView() {
   const { session, navigation, overlays } = useChat();
   useStore(session.conversations);
   const [filter, setFilter] = useState("");
-  const channels = usePoll(() => publicChannels(session.http), [session.conversations.items.length]);
+  const channels = usePoll(() => publicChannels(session), [session.conversations.items.length]);
   const entry = ({ group, title, topic, members, channel, role }: GroupInfo) => (
     <li key={group}>
       <Link class="two-lines" to={{ room: group }}>
@@ -59,7 +46,12 @@ export function BrowseView() {
         <button
           class="button small"
           aria-label={`Join ${title || group}`}
-          onClick={() => join(session, group).then(() => navigation.go({ room: group }), overlays.fail)}
+          onClick={() =>
+            session.rooms
+              .get(group)
+              .join()
+              .then(() => navigation.go({ room: group }), overlays.fail)
+          }
         >
           Join
         </button>

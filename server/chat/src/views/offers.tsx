@@ -1,23 +1,17 @@
 // The cards in the sidebar that ask for an answer.
-import { usePoll, useStore } from "@peerlink/ui/hooks.ts";
+import { useStore } from "@peerlink/ui/hooks.ts";
 import { Icon, IconButton } from "@peerlink/ui/icon.tsx";
 import { Saved } from "@peerlink/ui/saved.ts";
 import { useState } from "preact/hooks";
+import { canNotify } from "../browser/notifier.ts";
 import { useChat } from "../context.ts";
-import { canNotify } from "../model/notifier.ts";
-import { join } from "../room/room.tsx";
 import { Name } from "../ui/person.tsx";
 
-const INVITATIONS_SHOWN = 3;
 const declined = new Saved("localStorage", "chat.notifications-declined", false);
 
 export function Invitations() {
   const { session, navigation, overlays } = useChat();
-  const { http, groupChanges } = useStore(session);
-  const { data = [], reload } = usePoll(
-    async () => (await http.invitations({ limit: INVITATIONS_SHOWN })).invitations,
-    [groupChanges],
-  );
+  const { data = [] } = useStore(session.invitations);
   return data.map(({ group, invited_by }) => (
     <div class="offer" key={group}>
       <p>
@@ -29,11 +23,16 @@ export function Invitations() {
       <div class="row">
         <button
           class="button small primary"
-          onClick={() => join(session, group).then(() => navigation.go({ room: group }), overlays.fail)}
+          onClick={() =>
+            session.rooms
+              .get(group)
+              .join()
+              .then(() => navigation.go({ room: group }), overlays.fail)
+          }
         >
           Join
         </button>
-        <button class="button small" onClick={() => http.leaveGroup(group).then(reload, overlays.fail)}>
+        <button class="button small" onClick={() => session.rooms.get(group).leave().catch(overlays.fail)}>
           Decline
         </button>
       </div>

@@ -96,8 +96,9 @@ export function MessageCard({ message, query, unread }: { message: Message; quer
 function showExcerpt(text: HTMLElement | null | undefined) {
   if (!text) return;
   const mark = text.querySelector("mark, .mention.me");
-  if (mark)
+  if (mark) {
     text.scrollTop += mark.getBoundingClientRect().top - text.getBoundingClientRect().top - text.clientHeight / 2;
+  }
   text.classList.toggle("cut-above", text.scrollTop > 0);
   text.classList.toggle("cut-below", text.scrollTop + text.clientHeight < text.scrollHeight - 1);
 }

@@ -1,20 +1,12 @@
 import { counted } from "@peerlink/ui/format.ts";
 import { fieldsOf } from "@peerlink/ui/forms.ts";
+import { useOwned, useStore } from "@peerlink/ui/hooks.ts";
 import { Empty, Failure } from "@peerlink/ui/states.tsx";
-import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
+import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import { useChat } from "../context.ts";
-import { fromStored, type Message } from "../model/messages.ts";
+import { MessageSearch } from "../model/search.ts";
 import { MessageCard, Page } from "./page.tsx";
 
-export interface Progress {
-  hits: Message[];
-  cursor?: string | null;
-  searching: boolean;
-  omitted?: boolean;
-  error?: unknown;
-}
-
-const HITS_PER_STEP = 20;
 const HITS_MAX = 300;
 
 export function SearchView({ query = "", within }: { query?: string; within?: string }) {
@@ -71,42 +63,12 @@ export function SearchView({ query = "", within }: { query?: string; within?: st
 }
 
 function Results({ query, within }: { query: string; within?: string }) {
-  const { http, blocked } = useChat().session;
-  const [progress, setProgress] = useState<Progress>({ hits: [], searching: true });
-  const [steps, setSteps] = useState(0);
-  useEffect(() => {
-    const ending = new AbortController();
-    let { hits, cursor } = progress;
-    const wanted = hits.length + HITS_PER_STEP;
-    const search = async () => {
-      setProgress({ hits, cursor, searching: true });
-      // A page can be empty although the history has more to search.
-      do {
-        const page = await http.searchMessages(query, {
-          conversations: within ? [within] : undefined,
-          cursor,
-          limit: HITS_PER_STEP,
-          signal: ending.signal,
-        });
-        hits = [...hits, ...page.messages.map(fromStored).filter(({ sender }) => !blocked.has(sender))];
-        cursor = page.cursor;
-        setProgress({
-          hits,
-          cursor,
-          searching: Boolean(cursor) && hits.length < wanted,
-          omitted: page.conversations_omitted,
-        });
-      } while (cursor && hits.length < wanted);
-    };
-    search().catch((error) => ending.signal.aborted || setProgress({ hits, cursor, searching: false, error }));
-    return () => ending.abort();
-  }, [steps]);
-
-  const { hits, cursor, searching, omitted, error } = progress;
-  const next = () => setSteps(steps + 1);
+  const { session } = useChat();
+  const search = useStore(useOwned(() => new MessageSearch(session, query, within), []));
+  const { hits, hasMore, searching, omitted, error, more } = search;
   const summary = searching
     ? "Searching…"
-    : `${counted(hits.length, "message")}${cursor ? " so far" : ""}${omitted ? ", in your most recent conversations" : ""}`;
+    : `${counted(hits.length, "message")}${hasMore ? " so far" : ""}${omitted ? ", in your most recent conversations" : ""}`;
   return (
     <>
       <p class="muted" role="status">
@@ -117,7 +79,7 @@ function Results({ query, within }: { query: string; within?: string }) {
           <MessageCard key={message.id} message={message} query={query} />
         ))}
       </ol>
-      {error ? <Failure error={error} retry={next} /> : null}
+      {error ? <Failure error={error} retry={more} /> : null}
       {!error && !searching && hits.length === 0 && (
         <Empty icon="search" title="Nothing found">
           <p>Try fewer words, or end a word with * to match its start.</p>
@@ -125,9 +87,9 @@ function Results({ query, within }: { query: string; within?: string }) {
       )}
       {!error &&
         !searching &&
-        cursor &&
+        hasMore &&
         (hits.length < HITS_MAX ? (
-          <button class="button" onClick={next}>
+          <button class="button" onClick={more}>
             Show older results
           </button>
         ) : (

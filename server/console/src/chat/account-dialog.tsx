@@ -1,4 +1,4 @@
-import type { ChatSession } from "@peerlink/chat/model/session.ts";
+import { type ChatSession, readOwnProfile } from "@peerlink/chat";
 import { fieldsOf } from "@peerlink/ui/forms.ts";
 import { useAction, usePoll } from "@peerlink/ui/hooks.ts";
 import { ErrorNote } from "@peerlink/ui/states.tsx";
@@ -45,7 +45,7 @@ export function AccountDialog({
 }
 
 function ProfileForm({ session }: { session: ChatSession }) {
-  const profile = usePoll(() => session.http.profile(), []);
+  const profile = usePoll(() => readOwnProfile(session), []);
   const save = useAction(async (event: SubmitEvent) => {
     const { display_name, description, ...checked } = fieldsOf(event);
     await savePeerProfile(session, {

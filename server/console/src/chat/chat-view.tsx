@@ -1,25 +1,20 @@
-import { Navigation } from "@peerlink/chat/model/routes.ts";
-import type { ChatSession } from "@peerlink/chat/model/session.ts";
-import { Shell } from "@peerlink/chat/shell.tsx";
+import { type ChatSession, mountChat } from "@peerlink/chat";
 import { Loading } from "@peerlink/ui/states.tsx";
-import { type ComponentChildren, render } from "preact";
+import type { ComponentChildren } from "preact";
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import type { Accounts } from "../model/accounts.ts";
-import { toastError } from "../ui/toasts.tsx";
 import { extrasFor } from "./extras.tsx";
 import { SignIn } from "./sign-in.tsx";
 
-const STYLE_URLS = ["console/chat.css"];
+const STYLE_URL = "console/chat.css";
 let styles: CSSStyleSheet[] = [];
 
 /** Loads the chat's styles in advance, because this page's router may be down when the view opens. */
 export async function loadChatStyles() {
-  const load = async (url: string) => {
-    const response = await fetch(url);
-    if (!response.ok) throw new Error(`${url} has the status ${response.status}`);
-    return new CSSStyleSheet().replace(await response.text());
-  };
-  styles = await Promise.all(STYLE_URLS.map(load));
+  // eslint-disable-next-line no-restricted-globals -- This is a file of the page, and no request of the API.
+  const response = await fetch(STYLE_URL);
+  if (!response.ok) throw new Error(`${STYLE_URL} has the status ${response.status}`);
+  styles = [await new CSSStyleSheet().replace(await response.text())];
 }
 
 export function ChatView({ accounts }: { accounts: Accounts }) {
@@ -28,24 +23,17 @@ export function ChatView({ accounts }: { accounts: Accounts }) {
   return session ? <Chat key={session} accounts={accounts} session={session} /> : <SignIn accounts={accounts} />;
 }
 
-/** The chat app, in a shadow root that separates its styles from the console's. The console's own dialogs stand outside it. */
+/**
+ * The chat app, in a shadow root that separates its styles from the console's. The console's own dialogs stand outside
+ * it.
+ */
 function Chat({ accounts, session }: { accounts: Accounts; session: ChatSession }) {
   const element = useRef<HTMLDivElement>(null);
   const [dialog, setDialog] = useState<ComponentChildren>(undefined);
   useLayoutEffect(() => {
-    const root = Object.assign(document.createElement("div"), { className: "root" });
-    const shadow = (element.current as HTMLElement).attachShadow({ mode: "open" });
-    shadow.adoptedStyleSheets = styles;
-    shadow.append(root);
-    const navigation = new Navigation("#/chat");
-    const extras = extrasFor(accounts, session, (render) => setDialog(render(() => setDialog(undefined))));
-    const host = { ownsPage: true, bodyBytesMax: async () => accounts.site.bodyBytesMax, extras };
-    render(<Shell session={session} navigation={navigation} host={host} />, root);
-    return () => {
-      render(null, root);
-      navigation.close();
-      session.onFailure = toastError;
-    };
+    const extras = extrasFor(accounts, session, (open) => setDialog(open(() => setDialog(undefined))));
+    const { bodyBytesMax } = accounts.site;
+    return mountChat(element.current as HTMLElement, { session, base: "#/chat", styles, bodyBytesMax, extras });
   }, []);
   return (
     <>

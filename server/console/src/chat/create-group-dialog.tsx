@@ -1,8 +1,9 @@
-import type { ChatSession } from "@peerlink/chat/model/session.ts";
+import type { ChatSession } from "@peerlink/chat";
 import { fieldsOf } from "@peerlink/ui/forms.ts";
 import { useAction } from "@peerlink/ui/hooks.ts";
 import { ErrorNote } from "@peerlink/ui/states.tsx";
 import { go } from "../lib/route.ts";
+import { createGroup } from "../model/peer.ts";
 import { Dialog } from "../ui/dialog.tsx";
 import { VERBATIM } from "../ui/forms.tsx";
 import { SettingsFields, settingsOf } from "./group-settings.tsx";
@@ -11,8 +12,8 @@ export function CreateGroupDialog({ session, onClose }: { session: ChatSession; 
   const submit = useAction(async (event: SubmitEvent) => {
     const fields = fieldsOf(event);
     const kind = "channel" in fields && { channel: true, history: undefined };
-    await session.http.createGroup(fields.name, { ...settingsOf(fields), ...kind });
-    await session.groupsChanged();
+    await createGroup(session, fields.name, { ...settingsOf(fields), ...kind });
+
     onClose();
     go(`chat/${fields.name.toLowerCase()}`);
   });

@@ -1,15 +1,10 @@
-// What the console adds to the chat app.
-import { type Extras, useChat } from "@peerlink/chat/context.ts";
-import { isAdmin } from "@peerlink/chat/model/rooms.ts";
-import type { ChatSession } from "@peerlink/chat/model/session.ts";
-import { join } from "@peerlink/chat/room/room.tsx";
-import { useAction, usePoll, useStore } from "@peerlink/ui/hooks.ts";
+import type { ChatSession, Extras, Room } from "@peerlink/chat";
+import { useAction } from "@peerlink/ui/hooks.ts";
 import { Icon, IconButton } from "@peerlink/ui/icon.tsx";
 import { ErrorNote } from "@peerlink/ui/states.tsx";
 import type { ComponentChildren } from "preact";
 import { go } from "../lib/route.ts";
 import type { Accounts } from "../model/accounts.ts";
-import { findQueue } from "../model/queues.ts";
 import { ConfirmDialog } from "../ui/dialog.tsx";
 import { toastError } from "../ui/toasts.tsx";
 import { AccountDialog } from "./account-dialog.tsx";
@@ -20,69 +15,47 @@ import { QueueDialog } from "./queue-dialog.tsx";
 import { ScheduleDialog } from "./schedule-dialog.tsx";
 import { Scheduled } from "./scheduled.tsx";
 
-/** @param show opens one of the console's dialogs */
-export function extrasFor(
-  accounts: Accounts,
-  session: ChatSession,
-  show: (render: (onClose: () => void) => ComponentChildren) => void,
-): Extras {
-  const { http } = session;
+/** Opens one of the console's dialogs. */
+type Show = (render: (onClose: () => void) => ComponentChildren) => void;
+
+/** Returns what the console adds to the chat app. */
+export function extrasFor(accounts: Accounts, session: ChatSession, show: Show): Extras {
   const { schedules } = accounts;
-  const askToDelete = (name: string) => {
-    const action = () =>
-      http
-        .request("DELETE", `/v1/groups/${name}`)
-        .then(() => session.groupsChanged())
-        .then(() => go("chat"));
+  const askToDelete = (room: Room) =>
     show((onClose) => (
       <ConfirmDialog
-        title={`Delete ${name}?`}
+        title={`Delete ${room.name}?`}
         warning="All members are removed, and the name stays taken."
-        action={action}
+        action={() => room.delete().then(() => go("chat"))}
         onClose={onClose}
       >
         Delete group
       </ConfirmDialog>
     ));
-  };
-  const setRole = (group: string, peer: string, role: string) =>
-    http
-      .request("PUT", `/v1/groups/${group}/members/${peer}`, { json: { role } })
-      .then(() => session.groupsChanged(), toastError);
 
   return {
-    acceptsNames: true,
-    useIsQueue,
-    MessageFooter,
-    Unavailable,
     openAccount: () => show((onClose) => <AccountDialog accounts={accounts} session={session} onClose={onClose} />),
     messageItems: ({ id }) => [{ icon: "trace", label: "Trace", run: () => go(`trace/${id}`) }],
-    memberItems: ({ group, peer, role }) =>
+    memberItems: ({ room, peer, role }) =>
       ROLES.map((each) => ({
         icon: "peers",
         label: `Make ${each}`,
         checked: each === role,
-        run: () => setRole(group, peer, each),
+        run: () => room.setRole(peer, each).catch(toastError),
       })),
-    roomItems: ({ name, isQueue, info }) => {
-      if (isQueue)
-        return [
-          {
-            icon: "peers",
-            label: "Members",
-            run: () => show((onClose) => <QueueDialog session={session} queue={name} onClose={onClose} />),
-          },
-        ];
-      if (!info || !isAdmin(info)) return [];
+    roomItems: (room) => {
+      const { info } = room;
+      const showMembers = () => show((onClose) => <QueueDialog session={session} room={room} onClose={onClose} />);
+      if (room.isQueue) return [{ icon: "peers", label: "Members", run: showMembers }];
+      if (!info || !room.isAdmin) return [];
+      const showSettings = () => show((onClose) => <SettingsDialog room={room} info={info} onClose={onClose} />);
       return [
-        {
-          icon: "settings",
-          label: "Group settings",
-          run: () => show((onClose) => <SettingsDialog session={session} info={info} onClose={onClose} />),
-        },
-        { icon: "trash", label: "Delete group", danger: true, run: () => askToDelete(name) },
+        { icon: "settings", label: "Group settings", run: showSettings },
+        { icon: "trash", label: "Delete group", danger: true, run: () => askToDelete(room) },
       ];
     },
+    Unavailable,
+    MessageFooter: ({ message }) => <MessageFooter session={session} message={message} />,
     SidebarItems: () => (
       <button
         class="item quiet apart"
@@ -92,8 +65,8 @@ export function extrasFor(
         <span class="label">Create a group</span>
       </button>
     ),
-    AboveComposer: ({ name }) => <Scheduled schedules={schedules} name={name} />,
-    ComposerButtons: ({ name, text, options, clear }) => {
+    AboveComposer: ({ room }) => <Scheduled session={session} schedules={schedules} name={room.name} />,
+    ComposerButtons: ({ room, text, options, clear }) => {
       const onScheduled = () => {
         schedules.changed();
         clear();
@@ -102,7 +75,7 @@ export function extrasFor(
         show((onClose) => (
           <ScheduleDialog
             session={session}
-            to={name}
+            to={room.name}
             text={text}
             options={options()}
             onScheduled={onScheduled}
@@ -114,21 +87,11 @@ export function extrasFor(
   };
 }
 
-/** The list of conversations has no queues. */
-function useIsQueue(name: string) {
-  const session = useStore(useChat().session);
-  const isListed = session.listed(name) !== undefined;
-  const load = async () => !isListed && (await findQueue((page) => session.http.queues(page), name)) !== undefined;
-  const { data, error } = usePoll(load, [isListed, session.groupChanges]);
-  return data ?? (error ? false : undefined);
-}
-
-function Unavailable({ name }: { name: string }) {
-  const { session } = useChat();
-  const { run, busy, error } = useAction(() => join(session, name));
+function Unavailable({ room }: { room: Room }) {
+  const { run, busy, error } = useAction(() => room.join());
   return (
     <>
-      <p>No peer has the name {name}. If it is a group or a queue, join it first.</p>
+      <p>No peer has the name {room.name}. If it is a group or a queue, join it first.</p>
       <button class="button primary" disabled={busy} onClick={run}>
         Join
       </button>

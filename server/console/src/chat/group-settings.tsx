@@ -1,14 +1,14 @@
-import type { ChatSession } from "@peerlink/chat/model/session.ts";
+import type { Room } from "@peerlink/chat";
 import { fieldsOf } from "@peerlink/ui/forms.ts";
 import { useAction } from "@peerlink/ui/hooks.ts";
 import { ErrorNote } from "@peerlink/ui/states.tsx";
-import type { GroupInfo, GroupSettings } from "peerlink";
+import type { GroupInfo, GroupSettings, Role } from "peerlink";
 import type { ComponentChildren } from "preact";
 import { Dialog } from "../ui/dialog.tsx";
 import { RetentionField } from "../ui/forms.tsx";
 import { toast } from "../ui/toasts.tsx";
 
-export const ROLES = ["reader", "member", "admin", "owner"];
+export const ROLES: Role[] = ["reader", "member", "admin", "owner"];
 
 /** The fields of a form that creates or changes a group. `settingsOf` reads them. */
 export function SettingsFields({ info }: { info?: GroupInfo }) {
@@ -59,23 +59,9 @@ export function settingsOf(fields: Record<string, string>): GroupSettings & { re
   };
 }
 
-export function SettingsDialog({
-  session,
-  info,
-  onClose,
-}: {
-  session: ChatSession;
-  info: GroupInfo;
-  onClose: () => void;
-}) {
+export function SettingsDialog({ room, info, onClose }: { room: Room; info: GroupInfo; onClose: () => void }) {
   const save = useAction(async (event: SubmitEvent) => {
-    // An unchanged field must not undo another admin's recent change.
-    const changes = Object.entries({
-      ...settingsOf(fieldsOf(event)),
-      ...(info.channel && { history: info.history }),
-    }).filter(([name, value]) => value !== info[name as keyof GroupInfo]);
-    if (changes.length > 0) await session.http.updateGroup(info.group, Object.fromEntries(changes));
-    await session.groupsChanged();
+    await room.update({ ...settingsOf(fieldsOf(event)), ...(info.channel && { history: info.history }) }, info);
     toast(`The settings of ${info.group} are saved.`);
     onClose();
   });

@@ -1,9 +1,13 @@
-import { useChat } from "@peerlink/chat/context.ts";
-import type { People } from "@peerlink/chat/model/people.ts";
+import type { ChatSession, People } from "@peerlink/chat";
 import { usePoll, useStore } from "@peerlink/ui/hooks.ts";
 import type { Status, TimelineMessage } from "peerlink";
 import { useEffect, useRef, useState } from "preact/hooks";
 import { readRecipients } from "../model/peer.ts";
+
+interface Props {
+  session: ChatSession;
+  message: TimelineMessage;
+}
 
 const NAMES_SHOWN_MAX = 5;
 
@@ -18,7 +22,7 @@ const WORDS: Record<string, string> = {
 };
 
 /** A message's headers, and the states that its ticks do not explain. */
-export function MessageFooter({ message }: { message: TimelineMessage }) {
+export function MessageFooter({ session, message }: Props) {
   const { id, states = {} } = message;
   const headers = Object.entries(message.headers);
   // A channel's messages have no recipients to count.
@@ -37,14 +41,13 @@ export function MessageFooter({ message }: { message: TimelineMessage }) {
           ))}
         </dl>
       )}
-      {explained && <Recipients message={message} />}
+      {explained && <Recipients session={session} message={message} />}
     </>
   );
 }
 
 /** Names the recipients in each state. That takes a request, so it waits until the line is on the screen. */
-function Recipients({ message: { id, states } }: { message: TimelineMessage }) {
-  const { session } = useChat();
+function Recipients({ session, message: { id, states } }: Props) {
   const people = useStore(session.people);
   const element = useRef<HTMLParagraphElement>(null);
   const [seen, setSeen] = useState("");

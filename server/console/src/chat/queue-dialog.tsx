@@ -1,6 +1,6 @@
-import type { ChatSession } from "@peerlink/chat/model/session.ts";
+import type { ChatSession, Room } from "@peerlink/chat";
 import { fieldsOf, valueOf } from "@peerlink/ui/forms.ts";
-import { useAction, usePages, usePoll, useStore } from "@peerlink/ui/hooks.ts";
+import { useAction, useStore } from "@peerlink/ui/hooks.ts";
 import { ErrorNote } from "@peerlink/ui/states.tsx";
 import type { Member } from "peerlink";
 import { go } from "../lib/route.ts";
@@ -12,13 +12,11 @@ import { polled } from "../ui/states.tsx";
 import { toast } from "../ui/toasts.tsx";
 import { ROLES } from "./group-settings.tsx";
 
-const PAGE = 50;
-
 /** The members of a queue. The chat app's dialog covers only groups. */
-export function QueueDialog({ session, queue, onClose }: { session: ChatSession; queue: string; onClose: () => void }) {
-  const { http, name: self, groupChanges } = useStore(session);
-  const pages = usePages();
-  const members = usePoll(() => http.members(queue, { after: pages.after, limit: PAGE }), [pages.after, groupChanges]);
+export function QueueDialog({ session, room, onClose }: { session: ChatSession; room: Room; onClose: () => void }) {
+  const self = session.name;
+  const queue = room.name;
+  const members = useStore(room.members);
   const ownRole = members.data?.members.find(({ peer }: Member) => peer === self)?.role;
   // The peer's own role may be on another page. The controls then stay, and the router decides.
   const mayManage = ownRole !== "reader" && ownRole !== "member";
@@ -93,7 +91,7 @@ export function QueueDialog({ session, queue, onClose }: { session: ChatSession;
           <ul class="entries" aria-label="Members">
             {page.members.map(entry)}
           </ul>
-          <Pager pages={pages} next={page.more ? page.members.at(-1)?.peer : undefined} />
+          <Pager pages={members} next={page.more ? page.members.at(-1)?.peer : undefined} />
           {mayManage && (
             <form class="row" onSubmit={invite.run}>
               <input name="peer" required aria-label="Peer to invite" placeholder="Name of a peer" {...VERBATIM} />

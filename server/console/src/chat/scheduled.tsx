@@ -1,5 +1,4 @@
-import { useChat } from "@peerlink/chat/context.ts";
-import { excerpt } from "@peerlink/chat/model/messages.ts";
+import { type ChatSession, excerpt } from "@peerlink/chat";
 import { dateTime } from "@peerlink/ui/format.ts";
 import { usePoll, useStore } from "@peerlink/ui/hooks.ts";
 import { Icon } from "@peerlink/ui/icon.tsx";
@@ -13,8 +12,8 @@ const POLL_MS = 30_000;
 const SHOWN_MAX = 50;
 
 /** The peer's pending schedules in one conversation, earliest first. */
-export function Scheduled({ schedules, name }: { schedules: Store; name: string }) {
-  const session = useStore(useChat().session);
+export function Scheduled({ session, schedules, name }: { session: ChatSession; schedules: Store; name: string }) {
+  useStore(session);
   const { version } = useStore(schedules);
   const { data, reload } = usePoll(
     () => listSchedules(session, name, SHOWN_MAX),

@@ -1,7 +1,7 @@
 import { describe } from "@peerlink/ui/errors.ts";
 import { useStore } from "@peerlink/ui/hooks.ts";
 import { Loading } from "@peerlink/ui/states.tsx";
-import { clockWithSeconds } from "../lib/format.ts";
+import { clockWithSeconds } from "../model/format.ts";
 import { type ClusterMonitor, healthOf, type Sample } from "../model/monitor.ts";
 import type { Operator } from "../model/operator.ts";
 import { Chart } from "../ui/chart.tsx";

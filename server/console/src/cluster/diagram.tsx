@@ -1,8 +1,8 @@
 import { capitalized, counted } from "@peerlink/ui/format.ts";
 import { Icon } from "@peerlink/ui/icon.tsx";
 import type { ComponentChildren } from "preact";
-import { bytes, duration, number } from "../lib/format.ts";
 import { type Router, takeCheckpoint, transferLeadership } from "../model/cluster.ts";
+import { bytes, duration, number } from "../model/format.ts";
 import type { Operator } from "../model/operator.ts";
 import { ActionButton } from "../ui/toasts.tsx";
 

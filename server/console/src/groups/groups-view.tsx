@@ -1,7 +1,7 @@
 import { valueOf } from "@peerlink/ui/forms.ts";
 import { usePages, usePoll, useSettled } from "@peerlink/ui/hooks.ts";
 import { useState } from "preact/hooks";
-import { duration, number } from "../lib/format.ts";
+import { duration, number } from "../model/format.ts";
 import { type Group, listGroups } from "../model/groups.ts";
 import type { Operator } from "../model/operator.ts";
 import { Pager, VERBATIM } from "../ui/forms.tsx";

@@ -1,14 +1,12 @@
-import { roomOf } from "@peerlink/chat/model/messages.ts";
-import { ChatSession, storageOf } from "@peerlink/chat/model/session.ts";
-import { isTemporary } from "@peerlink/chat/model/words.ts";
-import { describe } from "@peerlink/ui/errors.ts";
-import { forget, Saved, savedKeys } from "@peerlink/ui/saved.ts";
+import { ChatSession, forgetUser, roomOf } from "@peerlink/chat";
+import { describe, isTemporary } from "@peerlink/ui/errors.ts";
+import { Saved } from "@peerlink/ui/saved.ts";
 import { Store } from "@peerlink/ui/store.ts";
 import { HttpApi, PeerLinkError } from "peerlink";
-import { toast, toastError } from "../ui/toasts.tsx";
+import { isQueue } from "./peer.ts";
 import type { Site } from "./site.ts";
 
-export interface Account {
+interface Account {
   name: string;
   token: string;
 }
@@ -25,13 +23,16 @@ export class Accounts extends Store {
   /** Changes whenever the schedules of the session's peer may have. */
   schedules = new Store();
   readonly site: Site;
+  #report;
   #remembered;
   #active;
   /** Counts the attempts to sign in. Only the latest may change the state. */
   #attempts = 0;
 
-  constructor(site: Site) {
+  /** @param report shows a failure that belongs to no view */
+  constructor(site: Site, report: (failure: unknown) => void) {
     super();
+    this.#report = report;
     this.site = site;
     this.#remembered = new Saved<Account[]>("localStorage", `accounts.${site.cluster}`, []);
     this.#active = new Saved("sessionStorage", `account.${site.cluster}`, "");
@@ -51,8 +52,9 @@ export class Accounts extends Store {
   }
 
   async signIn(token: string) {
-    if (!/^[\w.-]+$/.test(token))
+    if (!/^[\w.-]+$/.test(token)) {
       throw new PeerLinkError("BAD_TOKEN", "this is not a token", { hint: "an API token starts with plk_" });
+    }
     const attempt = ++this.#attempts;
     const onObstacle = (error: unknown) => {
       if (attempt === this.#attempts) this.error = error;
@@ -61,19 +63,21 @@ export class Accounts extends Store {
     const session = await ChatSession.open({
       urls: this.site.urls,
       token,
+      showsAccounts: true,
+      isQueue,
       onEnded: (error) => this.#leave(error),
       onObstacle,
     });
     if (attempt !== this.#attempts) return session.close();
-    session.people.showsAccounts = true;
-    session.onFailure = toastError;
+
+    session.onFailure = this.#report;
     session.client.onNotice((notice) => {
       if (notice.type !== "retracted") this.schedules.changed();
-      if (notice.type === "schedule_failed")
-        toast(
+      if (notice.type === "schedule_failed") {
+        this.#report(
           `A scheduled message to ${roomOf(notice.conversation, session.name)} was not sent. ${describe(notice.error)}`,
-          true,
         );
+      }
     });
     this.#remember({ name: session.name, token });
     this.#active.value = session.name;
@@ -92,7 +96,7 @@ export class Accounts extends Store {
   forget(name: string) {
     this.#remembered.value = this.remembered.filter((account) => account.name !== name);
     this.#leave();
-    savedKeys(storageOf(name)).forEach(forget);
+    forgetUser(name);
   }
 
   /** Keeps trying while the cause is temporary, unless the user signs in meanwhile. */

@@ -1,5 +1,5 @@
 // The operator's requests about managed groups.
-import { isName } from "@peerlink/chat/model/routes.ts";
+import { isName } from "@peerlink/ui/format.ts";
 import type { Member } from "peerlink";
 import type { Operator, PageQuery } from "./operator.ts";
 

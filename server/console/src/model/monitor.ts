@@ -10,7 +10,7 @@ export interface Sample {
   backlog: number | null;
 }
 
-export interface Change {
+interface Change {
   time: number;
   tone: "good" | "bad" | "accent";
   text: string;
@@ -20,7 +20,9 @@ const POLL_MS = 1_000;
 const HISTORY_MS = 180_000;
 const CHANGES_MAX = 20;
 
-/** Polls the routers while the tab is visible. It keeps three minutes of load samples, and the changes that it has seen. */
+/**
+ * Polls the routers while the tab is visible. It keeps three minutes of load samples, and the changes that it has seen.
+ */
 export class ClusterMonitor extends Store {
   routers: Router[] | undefined;
   leader: Router | undefined;
@@ -75,8 +77,9 @@ export class ClusterMonitor extends Store {
     };
     for (const { router, reachable } of routers) {
       const was = this.routers?.find((each) => each.router === router)?.reachable ?? reachable;
-      if (was !== reachable)
+      if (was !== reachable) {
         record(reachable ? "good" : "bad", `${router} ${reachable ? "is reachable again" : "stopped responding"}`);
+      }
     }
     const { leader } = this;
     const last = this.#lastLeader;
@@ -103,7 +106,10 @@ export class ClusterMonitor extends Store {
   }
 }
 
-/** Sums a counter's rate over the routers that answered both polls without a restart in between. Returns null if there is none. */
+/**
+ * Sums a counter's rate over the routers that answered both polls without a restart in between. Returns null if there
+ * is none.
+ */
 function totalRate(before: Router[], now: Router[], counter: "requests" | "deliveries") {
   const rates = now.flatMap((router) => {
     const last = before.find((each) => each.router === router.router);

@@ -42,10 +42,11 @@ export class Operator extends Store {
   /** @param text a sign-in link or a token */
   async signIn(text: string) {
     const token = TOKEN.exec(text)?.[0];
-    if (!token)
+    if (!token) {
       throw new PeerLinkError("OPERATOR_NEEDED", "this is not an operator's link or token", {
         hint: "a token starts with plo_",
       });
+    }
     await new HttpApi({ url: this.#site.urls, token }).request("GET", "/v1/cluster");
     this.#use(token);
   }
@@ -80,8 +81,9 @@ export class Operator extends Store {
     try {
       return await api.request<T>(method, path, options);
     } catch (error) {
-      if (error instanceof PeerLinkError && error.code === "OPERATOR_NEEDED" && api === this.#api && this.hasToken)
+      if (error instanceof PeerLinkError && error.code === "OPERATOR_NEEDED" && api === this.#api && this.hasToken) {
         this.#use("", error);
+      }
       throw error;
     }
   }

@@ -1,8 +1,9 @@
 // The requests of the chat's peer that only the console makes.
-import type { ChatSession } from "@peerlink/chat/model/session.ts";
-import type { Schedule, ScheduleOptions } from "peerlink";
+import type { ChatSession } from "@peerlink/chat";
+import type { HttpApi, NewGroupSettings, Schedule, ScheduleOptions } from "peerlink";
+import { findQueue } from "./queues.ts";
 
-export interface PeerProfile {
+interface PeerProfile {
   display_name: string;
   description: string;
   tags?: string[];
@@ -55,3 +56,11 @@ export function manageQueue({ http }: ChatSession, queue: string) {
     delete: () => request("DELETE", ""),
   };
 }
+
+export async function createGroup(session: ChatSession, name: string, settings: NewGroupSettings) {
+  await session.http.createGroup(name, settings);
+  await session.groupChanged(name.toLowerCase());
+}
+
+export const isQueue = async (http: HttpApi, name: string) =>
+  (await findQueue((page) => http.queues(page), name)) !== undefined;

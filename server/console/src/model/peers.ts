@@ -1,5 +1,5 @@
 // The operator's requests about peers.
-import { isName } from "@peerlink/chat/model/routes.ts";
+import { isName } from "@peerlink/ui/format.ts";
 import type { Operator, PageQuery } from "./operator.ts";
 
 /** An entry of `GET /v1/cluster/peers`. */

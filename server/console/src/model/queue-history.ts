@@ -1,6 +1,6 @@
 import type { Queue } from "./queues.ts";
 
-export interface Sample {
+interface Sample {
   time: number;
   queue: Queue;
   added: number | null;

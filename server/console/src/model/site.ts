@@ -30,8 +30,9 @@ export async function loadSite(home: string): Promise<Site> {
 }
 
 /**
- * The first attempt omits the browser's credentials. It reveals a proxy with Basic authentication, which would otherwise ask for its
- * password at every request that has a token. A proxy that needs a cookie or a client certificate accepts the second attempt.
+ * The first attempt omits the browser's credentials. It reveals a proxy with Basic authentication, which would
+ * otherwise ask for its password at every request that has a token. A proxy that needs a cookie or a client certificate
+ * accepts the second attempt.
  */
 async function loadInfo(home: string) {
   const load = (credentials: RequestCredentials) =>

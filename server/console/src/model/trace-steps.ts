@@ -1,10 +1,10 @@
 import { counted } from "@peerlink/ui/format.ts";
 import type { JobAttempt, JobStatus, RecipientStatus, Status } from "peerlink";
-import { number, workerOf } from "../lib/format.ts";
+import { number, workerOf } from "./format.ts";
 
 /**
- * A step in a message's life. A step that has not happened yet has no tone. It has no time either, and neither has a retraction or a
- * request to cancel, whose times the routers do not keep.
+ * A step in a message's life. A step that has not happened yet has no tone. It has no time either, and neither has a
+ * retraction or a request to cancel, whose times the routers do not keep.
  */
 export interface Step {
   at?: string | null;
@@ -32,8 +32,9 @@ export function stepsOf(status: Status): Step[] {
   const later: Step[] = status.job
     ? jobSteps(status.job, status.recipients[0])
     : status.recipients.flatMap(recipientSteps);
-  if (status.retracted)
+  if (status.retracted) {
     later.push({ tone: "warn", icon: "trash", title: "Retracted", detail: "The body and the headers are removed" });
+  }
   const timeOf = ({ at, tone }: Step) => (at ? Date.parse(at) : Number.MAX_SAFE_INTEGER - (tone ? 1 : 0));
   return [sent, ...later.sort((a, b) => timeOf(a) - timeOf(b))];
 }

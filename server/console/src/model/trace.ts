@@ -1,10 +1,9 @@
-import { isAdmin } from "@peerlink/chat/model/rooms.ts";
-import type { ChatSession } from "@peerlink/chat/model/session.ts";
+import { type ChatSession, isAdmin } from "@peerlink/chat";
 import type { Status } from "peerlink";
 import type { Operator, PageQuery } from "./operator.ts";
 
 /** The requests that follow one message. */
-export interface Tracer {
+interface Tracer {
   status(id: string, page: PageQuery): Promise<Status>;
   /** Whether the routers hide the other members of this group, and their states. */
   hidesMembers(group: string): Promise<boolean>;

@@ -1,7 +1,7 @@
 import { fieldsOf } from "@peerlink/ui/forms.ts";
 import { useAction, usePoll } from "@peerlink/ui/hooks.ts";
 import { ErrorNote } from "@peerlink/ui/states.tsx";
-import { ago } from "../lib/format.ts";
+import { ago } from "../model/format.ts";
 import type { Operator } from "../model/operator.ts";
 import { erasePeer, type Erasure, readErasure } from "../model/peers.ts";
 import { VERBATIM } from "../ui/forms.tsx";

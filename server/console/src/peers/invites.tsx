@@ -13,7 +13,10 @@ import { ActionButton } from "../ui/toasts.tsx";
 
 const PAGE = 25;
 
-/** Routers write each read of this list to the audit log, so it is not polled. It is loaded again when `version` changes. */
+/**
+ * Routers write each read of this list to the audit log, so it is not polled. It is loaded again when `version`
+ * changes.
+ */
 export function Invites({ operator, version }: { operator: Operator; version: number }) {
   const pages = usePages();
   const [creating, setCreating] = useState(false);

@@ -1,8 +1,8 @@
 import { valueOf } from "@peerlink/ui/forms.ts";
 import { usePages, usePoll, useSettled } from "@peerlink/ui/hooks.ts";
 import { useState } from "preact/hooks";
-import { ago, number } from "../lib/format.ts";
 import { listSignInIssuers } from "../model/access.ts";
+import { ago, number } from "../model/format.ts";
 import type { Operator } from "../model/operator.ts";
 import { listPeers, type Peer } from "../model/peers.ts";
 import { Avatar } from "../ui/avatar.tsx";

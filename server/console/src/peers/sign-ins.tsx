@@ -14,7 +14,10 @@ const METHODS: Record<string, string> = {
   provider: "Through the provider",
 };
 
-/** The section of a peer's dialog that lists and ends the user's sign-ins, and creates a link for it. It loads again when `version` changes. */
+/**
+ * The section of a peer's dialog that lists and ends the user's sign-ins, and creates a link for it. It loads again
+ * when `version` changes.
+ */
 export function SignIns({
   operator,
   name,

@@ -5,7 +5,10 @@ import type { Operator } from "../model/operator.ts";
 import { type Peer, setSuspension } from "../model/peers.ts";
 import { ConfirmDialog } from "../ui/dialog.tsx";
 
-/** The section of a peer's dialog that suspends or restores an issuer's user. One button does both, so that it keeps the focus. */
+/**
+ * The section of a peer's dialog that suspends or restores an issuer's user. One button does both, so that it keeps the
+ * focus.
+ */
 export function Suspension({ operator, peer, onChanged }: { operator: Operator; peer: Peer; onChanged: () => void }) {
   const [suspended, setSuspended] = useState(peer.suspended ?? false);
   const [asking, setAsking] = useState(false);

@@ -1,6 +1,6 @@
 import { dateTime } from "@peerlink/ui/format.ts";
 import { usePages, usePoll } from "@peerlink/ui/hooks.ts";
-import { ago, duration, number } from "../lib/format.ts";
+import { ago, duration, number } from "../model/format.ts";
 import type { Operator } from "../model/operator.ts";
 import { listWebhooks, type Webhook } from "../model/peers.ts";
 import { Pager } from "../ui/forms.tsx";
@@ -59,12 +59,13 @@ export function Webhooks({ operator }: { operator: Operator }) {
 }
 
 function stateOf({ paused, failures }: Webhook) {
-  if (paused)
+  if (paused) {
     return (
       <span class="pill warn" title="The endpoint responded with 410">
         Paused
       </span>
     );
+  }
   return failures > 0 ? <span class="pill bad">Failing</span> : <span class="pill good">Active</span>;
 }
 

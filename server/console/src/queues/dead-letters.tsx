@@ -1,6 +1,6 @@
 import { counted } from "@peerlink/ui/format.ts";
 import { usePages, usePoll } from "@peerlink/ui/hooks.ts";
-import { ago, number } from "../lib/format.ts";
+import { ago, number } from "../model/format.ts";
 import type { Operator } from "../model/operator.ts";
 import { type Covered, type DeadLetter, listDeadLetters, purgeDeadLetters, retryDeadLetters } from "../model/queues.ts";
 import { ConfirmButton } from "../ui/dialog.tsx";

@@ -1,7 +1,7 @@
 import { counted } from "@peerlink/ui/format.ts";
 import { usePages, usePoll } from "@peerlink/ui/hooks.ts";
 import { useState } from "preact/hooks";
-import { ago, bytes, duration, number, workerOf } from "../lib/format.ts";
+import { ago, bytes, duration, number, workerOf } from "../model/format.ts";
 import type { Operator } from "../model/operator.ts";
 import { cancelJob, type Job, listJobs, purgeWaitingJobs, type Queue } from "../model/queues.ts";
 import { ConfirmButton, ConfirmDialog } from "../ui/dialog.tsx";

@@ -1,10 +1,9 @@
-import { isName } from "@peerlink/chat/model/routes.ts";
-import type { ChatSession } from "@peerlink/chat/model/session.ts";
-import { counted } from "@peerlink/ui/format.ts";
+import type { ChatSession } from "@peerlink/chat";
+import { counted, isName } from "@peerlink/ui/format.ts";
 import { usePages, usePoll } from "@peerlink/ui/hooks.ts";
 import { Loading } from "@peerlink/ui/states.tsx";
 import { useRef, useState } from "preact/hooks";
-import { duration, number } from "../lib/format.ts";
+import { duration, number } from "../model/format.ts";
 import type { Operator, PageQuery } from "../model/operator.ts";
 import { QueueHistory } from "../model/queue-history.ts";
 import { findQueue, listQueues, type Queue, updateQueue } from "../model/queues.ts";

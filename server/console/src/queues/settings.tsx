@@ -1,5 +1,5 @@
 // The dialogs that create a queue and change its settings.
-import type { ChatSession } from "@peerlink/chat/model/session.ts";
+import type { ChatSession } from "@peerlink/chat";
 import { fieldsOf } from "@peerlink/ui/forms.ts";
 import { useAction } from "@peerlink/ui/hooks.ts";
 import { ErrorNote } from "@peerlink/ui/states.tsx";

@@ -1,11 +1,11 @@
-import type { ChatSession } from "@peerlink/chat/model/session.ts";
+import type { ChatSession } from "@peerlink/chat";
 import { capitalized, counted, dateTime } from "@peerlink/ui/format.ts";
 import { fieldsOf } from "@peerlink/ui/forms.ts";
 import { usePages, usePoll } from "@peerlink/ui/hooks.ts";
 import { Icon } from "@peerlink/ui/icon.tsx";
 import { useEffect, useState } from "preact/hooks";
-import { clockWithSeconds, duration } from "../lib/format.ts";
 import { go } from "../lib/route.ts";
+import { clockWithSeconds, duration } from "../model/format.ts";
 import type { Operator } from "../model/operator.ts";
 import { operatorTracer, peerTracer } from "../model/trace.ts";
 import { attemptsOf, type Step, stepsOf } from "../model/trace-steps.ts";

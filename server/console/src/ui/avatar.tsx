@@ -1,5 +1,4 @@
-const hueOf = (name: string) =>
-  [...name].reduce((hue, character) => (hue * 47 + character.charCodeAt(0) * 13) % 360, 0);
+import { hueOf } from "@peerlink/ui/initials.tsx";
 
 export function Avatar({ name, online }: { name: string; online?: boolean }) {
   return (

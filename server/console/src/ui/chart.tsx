@@ -1,8 +1,8 @@
 import { useEffect, useRef } from "preact/hooks";
 import { default as uPlot } from "uplot";
-import { clockWithSeconds, compact, number } from "../lib/format.ts";
+import { clockWithSeconds, compact, number } from "../model/format.ts";
 
-export interface Series {
+interface Series {
   label: string;
   values: (number | null)[];
 }

@@ -32,7 +32,7 @@ export function Dialog({
   );
 }
 
-export interface Confirmation {
+interface Confirmation {
   title: string;
   warning: string;
   action: () => unknown;

@@ -1,6 +1,6 @@
 import type { usePages } from "@peerlink/ui/hooks.ts";
 import { useRef, useState } from "preact/hooks";
-import { duration } from "../lib/format.ts";
+import { duration } from "../model/format.ts";
 
 /** Attributes of an input for a name or an id, which a phone's keyboard must not correct. */
 export const VERBATIM = { autocomplete: "off", autocapitalize: "none", spellcheck: false } as const;
@@ -53,7 +53,13 @@ export function Secret({ label, value }: { label: string; value: string }) {
   );
 }
 
-export function Pager({ pages, next }: { pages: ReturnType<typeof usePages>; next: string | null | undefined }) {
+export function Pager({
+  pages,
+  next,
+}: {
+  pages: Omit<ReturnType<typeof usePages>, "reset">;
+  next: string | null | undefined;
+}) {
   if (!next && !pages.after) return null;
   return (
     <div class="row end pager">

@@ -1,10 +1,10 @@
-import { Saved } from "@peerlink/ui/saved.ts";
+import { undoAll } from "@peerlink/ui/store.ts";
+import { attention, badge } from "./attention.ts";
 import { excerpt, fromStored, routeTo } from "./messages.ts";
-import { attention, badge } from "./rooms.ts";
-import type { Navigation, Route } from "./routes.ts";
+import type { Route } from "./routes.ts";
 import type { ChatSession } from "./session.ts";
 
-export interface Source {
+interface Source {
   key: string;
   name: string;
   thread: number | "none";
@@ -18,42 +18,43 @@ export interface Source {
 const GRACE_MS = 1_000;
 const SHOWN_PER_SOURCE_MAX = 5;
 
-export const notificationsWanted = new Saved("localStorage", "chat.notifications", true);
-export const canNotify = () => "Notification" in globalThis && isSecureContext;
+export interface Alert {
+  title: string;
+  body: string;
+  /** The id of the message. */
+  tag: string;
+  route: Route;
+}
 
-/** Shows one browser notification for each mention, reply and direct message. Only the tab that holds the user's lock shows them. */
-export class Notifier {
+interface AlertSink {
+  /** While this is false, new messages are passed over. */
+  isWanted(): boolean;
+  show(alert: Alert): Promise<void>;
+}
+
+/** Raises one alert for each new mention, reply and direct message that stays unread. */
+export class Alerts {
   #session;
-  #navigation;
+  #sink;
   /** The last message that each room and thread has been checked for. */
   #checked: Map<string, number> = new Map();
   /** Set once both lists have loaded. What was unread before is not announced. */
   #startedAt: number | undefined;
-  #leads = false;
-  #timer: ReturnType<typeof setTimeout> | undefined;
-  #closing = new AbortController();
 
-  constructor(session: ChatSession, navigation: Navigation) {
+  #timer: ReturnType<typeof setTimeout> | undefined;
+  #unsubscribe;
+
+  constructor(session: ChatSession, sink: AlertSink) {
     this.#session = session;
-    this.#navigation = navigation;
-    if (!canNotify()) return;
-    const { signal } = this.#closing;
-    const closed = new Promise((resolve) => signal.addEventListener("abort", resolve));
-    const lead = () => {
-      this.#leads = true;
-      return closed;
-    };
-    navigator.locks.request(`peerlink.${session.storage}notifier`, { signal }, lead).catch(() => {});
-    for (const list of [session.conversations, session.threads])
-      void closed.then(list.subscribe(() => this.#onChange()));
-    navigator.serviceWorker?.addEventListener("message", ({ data }) => data?.route && navigation.go(data.route), {
-      signal,
-    });
+    this.#sink = sink;
+    this.#unsubscribe = undoAll(
+      [session.conversations, session.threads].map((list) => list.subscribe(() => this.#onChange())),
+    );
   }
 
   close() {
     clearTimeout(this.#timer);
-    this.#closing.abort();
+    this.#unsubscribe();
   }
 
   #onChange() {
@@ -95,7 +96,7 @@ export class Notifier {
     const before = this.#checked;
     const sources = this.#sources();
     this.#checked = new Map(sources.map(({ key, last }) => [key, Math.max(last, before.get(key) ?? 0)]));
-    if (!this.#leads || Notification.permission !== "granted" || !notificationsWanted.value) return;
+    if (!this.#sink.isWanted()) return;
     for (const source of sources) {
       const after = Math.max(before.get(source.key) ?? 0, source.firstUnread - 1);
       if (source.count > 0 && source.last > after) this.#announce(source, after).catch(() => {});
@@ -124,26 +125,8 @@ export class Notifier {
     for (const message of messages) {
       const author = people.nameOf(message.sender);
       const room = this.#session.titleOf(name);
-      await this.#show(
-        room === author ? author : `${author} in ${room}`,
-        { body: excerpt(message), tag: message.id },
-        routeTo(message, self),
-      );
-    }
-  }
-
-  async #show(title: string, options: NotificationOptions, route: Route) {
-    try {
-      const notification = new Notification(title, options);
-      notification.onclick = () => {
-        focus();
-        this.#navigation.go(route);
-        notification.close();
-      };
-    } catch {
-      // Phones show notifications only through a service worker, which the app's own page registers.
-      const registration = await navigator.serviceWorker?.getRegistration();
-      await registration?.showNotification(title, { ...options, data: { route } });
+      const title = room === author ? author : `${author} in ${room}`;
+      await this.#sink.show({ title, body: excerpt(message), tag: message.id, route: routeTo(message, self) });
     }
   }
 }

@@ -1,6 +1,7 @@
 // Turns a file into the body of a message.
 import { fileSize } from "@peerlink/ui/format.ts";
-import { Refusal } from "./words.ts";
+import { safeName } from "../model/messages.ts";
+import { Refusal } from "../model/words.ts";
 
 export interface Attachment {
   body: Uint8Array<ArrayBuffer>;
@@ -14,21 +15,10 @@ const QUALITIES = [0.85, 0.7];
 
 const bytesOf = async (blob: Blob) => new Uint8Array(await blob.arrayBuffer());
 
-/** Returns a file's name without directories and invisible characters, which could disguise its type. */
-export function safeName(name = "") {
-  return (
-    [
-      ...name
-        .replace(/[\p{Cc}\p{Cf}\p{Cs}]/gu, "")
-        .replace(/[/\\]/g, "_")
-        .trim(),
-    ]
-      .slice(-120)
-      .join("") || "file"
-  );
-}
-
-/** Re-encodes a picture until it fits, which also removes its metadata. A GIF that fits keeps its animation, and any other file its bytes. */
+/**
+ * Re-encodes a picture until it fits, which also removes its metadata. A GIF that fits keeps its animation, and any
+ * other file its bytes.
+ */
 export async function attachmentOf(file: File, bytesMax: number): Promise<Attachment> {
   const filename = safeName(file.name);
   const isRaster = file.type.startsWith("image/") && file.type !== "image/svg+xml";
@@ -46,8 +36,9 @@ export async function attachmentOf(file: File, bytesMax: number): Promise<Attach
       headers: { filename: renamed, width: String(width), height: String(height) },
     };
   }
-  if (file.size > bytesMax)
+  if (file.size > bytesMax) {
     throw new Refusal(`${filename} is larger than ${fileSize(bytesMax)}. Share a link to it instead.`);
+  }
   return { body: await bytesOf(file), contentType: "application/octet-stream", headers: { filename } };
 }
 

@@ -1,18 +1,19 @@
 import { detailsOf } from "@peerlink/ui/errors.ts";
-import { forget, Saved, savedKeys } from "@peerlink/ui/saved.ts";
-import { Store } from "@peerlink/ui/store.ts";
+import { Saved } from "@peerlink/ui/saved.ts";
+import { Store, undoAll } from "@peerlink/ui/store.ts";
 import { HttpApi, newSignInKey, SignInApi, signInSecret, withoutSignIn } from "peerlink";
-import type { Site } from "../model/connection.ts";
-import { storageOf } from "../model/session.ts";
-import { explaining } from "../model/words.ts";
+import type { Site } from "./connection.ts";
+import { type ChatSession, forgetUser } from "./session.ts";
+import type { Tab } from "./tab.ts";
+import { explaining } from "./words.ts";
 
 /** The cluster that last accepted a credential, and its issuers at that time. */
-export interface Home {
+interface Home {
   history?: string;
   issuers: string[];
 }
 
-export interface Credential {
+interface Credential {
   name: string;
   token: string;
   home?: Home;
@@ -45,22 +46,26 @@ export class Account extends Store {
   #stranded: string | undefined;
   #site;
   #credential = new Saved<Credential | undefined>("localStorage", STORAGE_KEY, undefined);
-  /** The link leaves the address at once, and waits here for the click. With its key, a reload can repeat the request. */
+  /**
+   * The link leaves the address at once, and waits here for the click. With its key, a reload can repeat the request.
+   */
   #link = new Saved<OpenedLink | undefined>("sessionStorage", "chat.link", undefined);
   /** What the user wanted to see before the provider's page. It also outlasts a refusal there. */
   #destination = new Saved("sessionStorage", "chat.destination", "");
-  #closing = new AbortController();
+  #tab;
+  /** Stops listening to the tab. */
+  readonly close: () => void;
 
-  constructor(site: Site) {
+  constructor(site: Site, tab: Tab) {
     super();
     this.#site = site;
-    const { signal } = this.#closing;
-    addEventListener("storage", ({ key }) => (key === null || key === `peerlink.${STORAGE_KEY}`) && this.changed(), {
-      signal,
-    });
-    addEventListener("hashchange", () => this.#takeLink(), { signal });
+    this.#tab = tab;
+    this.close = undoAll([
+      tab.onStorageChange((key) => (key === null || key === `peerlink.${STORAGE_KEY}`) && this.changed()),
+      tab.onFragmentChange(() => this.#takeLink()),
+    ]);
     this.#takeLink();
-    if (new URLSearchParams(location.search).has("state")) void this.#finish();
+    if (tab.url.searchParams.has("state")) void this.#finish();
   }
 
   get credential() {
@@ -76,18 +81,26 @@ export class Account extends Store {
     return this.#link.value;
   }
 
-  close() {
-    this.#closing.abort();
+  /** Returns the issuers whose users can sign in here. */
+  async methods() {
+    return (await (await this.#api()).methods()).issuers;
   }
 
-  async api() {
-    return new SignInApi({ url: await this.#site.urls() });
+  /**
+   * Returns whom a link signs in. A link for new users is also an invitation to sign in through its issuer's provider.
+   */
+  async previewLink(secret: string) {
+    const preview = await (await this.#api()).previewLink(secret);
+    const provider = preview.name
+      ? undefined
+      : (await this.methods()).find(({ issuer }) => issuer === preview.issuer)?.provider;
+    return { ...preview, provider };
   }
 
   async redeemLink(displayName?: string) {
     const link = this.link as OpenedLink;
     this.#link.value = { ...link, attempted: true, displayName };
-    await this.#enter(await (await this.api()).redeemLink(link.secret, { displayName, idempotencyKey: link.key }));
+    await this.#enter(await (await this.#api()).redeemLink(link.secret, { displayName, idempotencyKey: link.key }));
     this.dropLink();
   }
 
@@ -99,18 +112,19 @@ export class Account extends Store {
 
   /** @param invitation the secret of a link for new users */
   async startWithProvider(issuer: string, invitation?: string) {
-    this.#destination.value = location.hash;
-    location.assign((await (await this.api()).start(issuer, { invitation })).url);
+    this.#destination.value = this.#tab.url.hash;
+    const { url } = await (await this.#api()).start(issuer, { invitation });
+    this.#tab.visit(url, "push");
   }
 
-  /** @param http the session's, which knows a router that works */
-  async signOut({ signIns }: HttpApi, everywhere: boolean) {
+  /** Signs out through the session, which knows a router that works. */
+  async signOut({ http: { signIns } }: ChatSession, everywhere: boolean) {
     const credential = this.credential as Credential;
     await (everywhere ? signIns.endAll() : signIns.signOut());
     this.#leave(undefined);
-    history.replaceState(null, "", location.pathname);
+    this.#tab.rewrite(this.#tab.url.pathname, "replace");
     // The session saves its unsent messages when it closes.
-    setTimeout(() => savedKeys(storageOf(credential.name)).forEach(forget), 500);
+    setTimeout(() => forgetUser(credential.name), 500);
   }
 
   /** Notes which cluster has accepted the sign-in. */
@@ -119,35 +133,41 @@ export class Account extends Store {
     try {
       const home = await this.#readHome(token);
       const credential = this.credential;
-      if (!home.refuses && credential?.token === token)
+      if (!home.refuses && credential?.token === token) {
         this.#credential.value = { ...credential, home: { history: home.history, issuers: home.issuers } };
+      }
     } catch {
       // The next connection notes it.
     }
   }
 
   /**
-   * Forgets a refused sign-in if its own cluster has ended it. The drafts stay for the user's next sign-in. Any other cluster, or one
-   * that lacks the issuer, is an operator's slip, after whose repair the token works again.
+   * Forgets a refused sign-in if its own cluster has ended it. The drafts stay for the user's next sign-in. Any other
+   * cluster, or one that lacks the issuer, is an operator's slip, after whose repair the token works again.
    */
   async refused(token: string, error: unknown) {
     const now = await this.#readHome(token).catch(() => undefined);
     if (this.credential?.token !== token || !now?.refuses) return;
     const { home } = this.credential;
-    if (home?.history && home.history === now.history && home.issuers.every((issuer) => now.issuers.includes(issuer)))
+    if (home?.history && home.history === now.history && home.issuers.every((issuer) => now.issuers.includes(issuer))) {
       return this.#leave(error);
+    }
     this.#stranded = token;
     this.changed();
   }
 
   /** The cluster may have been exchanged since it accepted or refused the token, so the token is presented again. */
   async #readHome(token: string) {
-    const { history, issuers } = await (await this.api()).methods();
+    const { history, issuers } = await (await this.#api()).methods();
     const refuses = await new HttpApi({ url: await this.#site.urls(), token }).me().then(
       () => false,
       (error) => isRefusal(error) || Promise.reject(error),
     );
     return { history, issuers: issuers.map(({ issuer }) => issuer), refuses };
+  }
+
+  async #api() {
+    return new SignInApi({ url: await this.#site.urls() });
   }
 
   #leave(error: unknown) {
@@ -162,26 +182,27 @@ export class Account extends Store {
     this.error = undefined;
     this.changed();
     // A sign-in whose token this browser has forgotten would stay in its user's list.
-    if (former && former.token !== token)
+    if (former && former.token !== token) {
       new HttpApi({ url: await this.#site.urls(), token: former.token }).signIns.signOut().catch(() => {});
+    }
   }
 
   #takeLink() {
-    const secret = signInSecret(location.href);
+    const secret = signInSecret(this.#tab.url.href);
     if (!secret) return;
     if (this.link?.secret !== secret) this.#link.value = { secret, key: newSignInKey() };
     this.error = undefined;
-    history.replaceState(null, "", withoutSignIn(location.href));
+    this.#tab.rewrite(withoutSignIn(this.#tab.url.href), "replace");
     this.changed();
   }
 
   async #finish() {
-    const returned = location.href;
-    history.replaceState(null, "", withoutSignIn(returned));
-    if (this.#destination.value) location.replace(this.#destination.value);
+    const returned = this.#tab.url.href;
+    this.#tab.rewrite(withoutSignIn(returned), "replace");
+    if (this.#destination.value) this.#tab.visit(this.#destination.value, "replace");
     this.finishing = true;
     try {
-      const signIn = await (await this.api()).finish(returned).catch(explaining(PROVIDER_WORDS));
+      const signIn = await (await this.#api()).finish(returned).catch(explaining(PROVIDER_WORDS));
       if (signIn) {
         await this.#enter(signIn);
         this.#link.value = undefined;

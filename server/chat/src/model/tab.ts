@@ -1,0 +1,11 @@
+/** What the model needs from the browser's tab. Each `on` method returns the function that removes its listener. */
+export interface Tab {
+  readonly url: URL;
+  /** Changes the address without loading a page, and without telling the listeners. */
+  rewrite(url: string, entry: "push" | "replace"): void;
+  /** Opens an address, as a link does. */
+  visit(url: string, entry: "push" | "replace"): void;
+  onFragmentChange(listener: () => void): () => void;
+  /** Reports the changes that other tabs make to the local storage. The key is null if they have cleared it. */
+  onStorageChange(listener: (key: string | null) => void): () => void;
+}

@@ -1,0 +1,127 @@
+import { counted } from "@peerlink/ui/format.ts";
+import { useStore } from "@peerlink/ui/hooks.ts";
+import { Icon } from "@peerlink/ui/icon.tsx";
+import { Empty, Failure, Loading } from "@peerlink/ui/states.tsx";
+import { useChat } from "../context.ts";
+import { InviteDialog } from "../dialogs/on-demand.tsx";
+import type { Room } from "../model/room.ts";
+import { Avatar, Name } from "../ui/person.tsx";
+import { Conversation, useOpenTimeline } from "./conversation.tsx";
+import { JoinButton } from "./obstacle.tsx";
+import { iconOf, RoomHeader } from "./room-header.tsx";
+import { ThreadPane } from "./thread-pane.tsx";
+
+/** A room, and the thread that is open beside it. The list of conversations must have loaded. */
+export function RoomView({ name, thread, at }: { name: string; thread?: number; at?: number }) {
+  const room = useStore(useChat().session.rooms.get(name));
+  if (!room.isKnown) {
+    return (
+      <section class="room">{room.error ? <Failure error={room.error} retry={room.reload} /> : <Loading />}</section>
+    );
+  }
+  const { title, isQueue, isOutside } = room;
+  return (
+    <>
+      <section class="room" aria-label={title}>
+        <RoomHeader room={room} />
+        {isOutside ? (
+          <Outside room={room} />
+        ) : (
+          <Messages
+            key={isQueue}
+            room={room}
+            linked={thread ? { sequence: thread, marked: false } : at ? { sequence: at, marked: true } : undefined}
+          />
+        )}
+      </section>
+      {thread && !isOutside && <ThreadPane key={thread} room={room} root={thread} at={at} />}
+    </>
+  );
+}
+
+function Messages({ room, linked }: { room: Room; linked?: { sequence: number; marked: boolean } }) {
+  const { session, host } = useChat();
+  const Unavailable = host.extras?.Unavailable;
+  const open = useOpenTimeline(
+    { name: room.name, thread: "none" },
+    room.conversation,
+    session.listed(room.name)?.firstUnread,
+    linked,
+  );
+  const { timeline } = open;
+  if (timeline.error?.code === "UNKNOWN_CONVERSATION" || timeline.error?.code === "NOT_A_MEMBER") {
+    return (
+      <Empty icon="lock" title="You cannot open this conversation">
+        <p>It may be private, or it may no longer exist.</p>
+        {Unavailable && <Unavailable room={room} />}
+      </Empty>
+    );
+  }
+  // Without a connection, the user can still write.
+  if (!timeline.loaded && !timeline.error) return <Loading />;
+  return (
+    <Conversation
+      open={open}
+      room={room}
+      label={`Messages in ${room.title}`}
+      placeholder={`${room.isQueue ? "Add a job to" : "Message"} ${room.title}`}
+      start={() => timeline.loaded && <Beginning room={room} trimmedUpTo={timeline.trimmedUpTo} />}
+    />
+  );
+}
+
+function Beginning({ room, trimmedUpTo }: { room: Room; trimmedUpTo: number }) {
+  const { overlays } = useChat();
+  const { title, person, isChannel, isQueue, info } = room;
+  const hiddenUpTo = isChannel ? 0 : (info?.visible_after ?? 0);
+  if (trimmedUpTo > 0 || hiddenUpTo > 0) {
+    return (
+      <p class="history-start">
+        {trimmedUpTo > hiddenUpTo
+          ? "Older messages have been deleted automatically."
+          : "You cannot see the messages from before you joined."}
+      </p>
+    );
+  }
+  return (
+    <div class="beginning">
+      {person ? (
+        <Avatar peer={person} size="large" />
+      ) : (
+        <span class="empty-icon">
+          <Icon name={iconOf(room)} />
+        </span>
+      )}
+      <p class="empty-title">{person ? <Name peer={person} /> : <bdi>{title}</bdi>}</p>
+      <p class="muted">
+        This is the start of{" "}
+        {person ? "your conversation" : isQueue ? "the queue" : isChannel ? "the channel" : "the group"}.
+      </p>
+      {!person && !isQueue && info?.members === 1 && room.isAdmin && (
+        <p>
+          <button class="button" onClick={() => overlays.open(InviteDialog, { room })}>
+            <Icon name="plus" />
+            Invite people
+          </button>
+        </p>
+      )}
+    </div>
+  );
+}
+
+function Outside({ room }: { room: Room }) {
+  const { title, info } = room;
+  return (
+    <Empty
+      icon="hash"
+      title={
+        <>
+          Join <bdi>{title}</bdi> to read it
+        </>
+      }
+    >
+      <p>{counted(info?.members ?? 0, "member")}</p>
+      <JoinButton room={room} />
+    </Empty>
+  );
+}

@@ -1,0 +1,63 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { forgetUser } from "../../src/model/session.ts";
+import { channel, direct, serve, sessionOf } from "../support/session.ts";
+import { FakeTab } from "../support/tab.ts";
+
+test("the total counts direct messages, mentions in channels and followed threads", (t) => {
+  serve(t, {});
+  const { session, conversations, threads } = sessionOf(t);
+  conversations.set(
+    direct("ann", { unread: 2 }),
+    channel("books", { unread: 40, unreadMentions: 1 }),
+    direct("noisy", { unread: 9, muted: true }),
+    direct("unmuted", { unread: 4, muted: true, mutedUntil: new Date(0) }),
+  );
+  threads.set({ name: "books", unread: 3, unreadMentions: 0 });
+
+  assert.deepEqual(session.counts(), { threads: 3, mentions: 1, total: 10 });
+});
+
+test("a visit starts in the last room, or else in general, or else among the channels", (t) => {
+  serve(t, {});
+  const { session, conversations } = sessionOf(t);
+  assert.deepEqual(session.startRoute(), { view: "browse" });
+
+  conversations.set(direct("ann"), channel("books"), channel("c1", { displayName: "general" }));
+  assert.deepEqual(session.startRoute(), { room: "c1" });
+
+  session.rememberRoom("ann");
+  assert.deepEqual(session.startRoute(), { room: "ann" });
+});
+
+test("a new session continues at the previous route only for the same user", (t) => {
+  serve(t, {});
+  const resume = { name: "me", route: { room: "doctor" } };
+
+  assert.deepEqual(sessionOf(t, { resume }).session.navigation.route, { room: "doctor" });
+  assert.deepEqual(sessionOf(t, { resume, name: "other" }).session.navigation.route, {});
+});
+
+test("a closed session no longer follows the address", (t) => {
+  serve(t, {});
+  const tab = new FakeTab("#/books");
+  const { session } = sessionOf(t, { tab });
+
+  session.close();
+  tab.visit("#/films", "push");
+
+  assert.equal(session.navigation.route.room, "books");
+});
+
+test("drafts keep the keys under which browsers have saved them, and belong to one user", (t) => {
+  serve(t, {});
+  localStorage.setItem("peerlink.chat.me/draft.books/7", JSON.stringify({ text: "half a", picked: [] }));
+  assert.equal(sessionOf(t).session.drafts.get("books/7").text, "half a");
+
+  const other = sessionOf(t, { name: "me2" }).session;
+  assert.equal(other.drafts.get("books/7").text, "");
+  other.drafts.set("books", { text: "mine", picked: [] });
+  forgetUser("me");
+
+  assert.deepEqual(Object.keys(localStorage), ["peerlink.chat.me2/draft.books"]);
+});
