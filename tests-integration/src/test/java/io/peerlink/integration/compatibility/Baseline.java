@@ -64,7 +64,6 @@ public final class Baseline {
         Files.write(baseline.resolve(CLI_EVENT_TYPES), eventTypes());
         ScriptedApis.mcpTools(distribution).write(baseline.resolve(MCP_TOOLS));
         StoredDataFixture.write(distribution, baseline.resolve(STORED_DATA));
-        UnraisedFixture.write(distribution, baseline.resolve(UNRAISED_DATA), baseline.resolve(MIGRATING_BACKUP));
     }
 
     static List<String> eventTypes() {

@@ -30,6 +30,7 @@ import io.peerlink.integration.support.web.WebhookEndpoint;
 import io.peerlink.server.audit.AuditCheck;
 import io.peerlink.statemachine.engine.StateMachine;
 import java.io.IOException;
+import java.lang.module.ModuleDescriptor;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -70,11 +71,15 @@ final class StoredDataIT {
         return List.of(all.get(0), all.get(all.size() - 1));
     }
 
-    /** Both have been recorded since release 0.8.0. */
+    /** Release 0.8.0 was the first with communities. */
     static List<Path> archivesWithACommunity() throws IOException {
         return archives().stream()
-                .filter(archive -> Files.exists(archive.resolveSibling(Baseline.UNRAISED_DATA)))
+                .filter(archive -> version(archive).compareTo(ModuleDescriptor.Version.parse("0.8.0")) >= 0)
                 .toList();
+    }
+
+    private static ModuleDescriptor.Version version(Path archive) {
+        return ModuleDescriptor.Version.parse(String.valueOf(archive.getName(archive.getNameCount() - 2)));
     }
 
     static List<Path> otherArchives() throws IOException {
