@@ -168,6 +168,7 @@ final class InvalidUnaryCallIT {
                 .setSelf(RouterIdentity.newBuilder()
                         .setClusterId(router.clusterId())
                         .setRouterId(router.routerId())
+                        .setRaftId(router.routerId())
                         .setIncarnation("a stranger's")
                         .setOrigin("new"))
                 .build();
