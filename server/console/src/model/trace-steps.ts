@@ -39,7 +39,7 @@ export function stepsOf(status: Status): Step[] {
   return [sent, ...later.sort((a, b) => timeOf(a) - timeOf(b))];
 }
 
-/** All attempts of a job, including those before it was retried as a dead letter.  */
+/** All attempts of a job, including those before it was retried as a dead letter. */
 export function attemptsOf({ attempts, earlier_attempts = 0, history }: JobStatus) {
   return Math.max(attempts + earlier_attempts, history.length);
 }
