@@ -9,7 +9,7 @@ export interface Route {
   /** The message to show. */
   at?: number;
   view?: "threads" | "mentions" | "search" | "browse";
-  /** Of a search. */
+  /** The text of a search. */
   query?: string;
   /** The only room of a search. */
   within?: string;

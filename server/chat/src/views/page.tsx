@@ -92,7 +92,7 @@ export function MessageCard({ message, query, unread }: { message: Message; quer
   );
 }
 
-/** A card has room for about nine lines. Of a longer text, it shows the part with the first marked word or mention. */
+/** A card has room for about nine lines. For a longer text, it shows the part with the first marked word or mention. */
 function showExcerpt(text: HTMLElement | null | undefined) {
   if (!text) return;
   const mark = text.querySelector("mark, .mention.me");

@@ -19,7 +19,7 @@ test("the names of one render share a request, and a derived name never shows", 
   assert.equal(requests.length, 1);
 });
 
-test("namesakes are told apart until one of them is renamed", () => {
+test("people with the same name are distinguished until one of them is renamed", () => {
   const people = peopleOf();
   people.learn(derived("a"), "Sam");
   people.learn(derived("b"), "Sam");

@@ -57,7 +57,7 @@ export const lockPeer = (operator: Operator, peer: string) =>
 export const setSuspension = (operator: Operator, peer: string, suspended: boolean) =>
   operator.change(suspended ? "PUT" : "DELETE", `/v1/peers/${peer}/suspension`);
 
-/** Starts an erasure. `now` purges the routers' files without a delay, also for an erasure that is under way. */
+/** Starts an erasure. `now` purges the routers' files without a delay, also for an erasure that is in progress. */
 export const erasePeer = (operator: Operator, peer: string, now: boolean) =>
   operator.change("PUT", erasurePath(peer), { now });
 
