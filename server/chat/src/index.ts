@@ -7,5 +7,7 @@ export { excerpt, roomOf } from "./model/messages.ts";
 export type { People } from "./model/people.ts";
 export { readOwnProfile } from "./model/profile.ts";
 export type { Room } from "./model/room.ts";
-export { ChatSession, forgetUser } from "./model/session.ts";
+export { openSession } from "./model/open-session.ts";
+export type { ChatSession } from "./model/session.ts";
+export { forgetUser } from "./model/storage.ts";
 export { mountChat } from "./mount.tsx";

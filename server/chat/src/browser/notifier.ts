@@ -18,7 +18,7 @@ export function startNotifier(session: ChatSession) {
     leads = true;
     return new Promise((resolve) => signal.addEventListener("abort", resolve));
   };
-  navigator.locks.request(`peerlink.${session.storage}notifier`, { signal }, lead).catch(() => {});
+  navigator.locks.request(`peerlink.${session.storage.prefix}notifier`, { signal }, lead).catch(() => {});
   navigator.serviceWorker?.addEventListener("message", ({ data }) => data?.route && session.navigation.go(data.route), {
     signal,
   });

@@ -3,7 +3,8 @@ import { Saved } from "@peerlink/ui/saved.ts";
 import { Store, undoAll } from "@peerlink/ui/store.ts";
 import { HttpApi, newSignInKey, SignInApi, signInSecret, withoutSignIn } from "peerlink";
 import type { Site } from "./connection.ts";
-import { type ChatSession, forgetUser } from "./session.ts";
+import type { ChatSession } from "./session.ts";
+import { forgetUser } from "./storage.ts";
 import type { Tab } from "./tab.ts";
 import { explaining } from "./words.ts";
 

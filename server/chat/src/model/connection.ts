@@ -1,7 +1,8 @@
 import { detailsOf, isTemporary } from "@peerlink/ui/errors.ts";
 import { Store } from "@peerlink/ui/store.ts";
 import { HttpApi } from "peerlink";
-import { ChatSession, type SessionOptions } from "./session.ts";
+import { openSession } from "./open-session.ts";
+import type { ChatSession, SessionOptions } from "./session.ts";
 
 interface Info {
   urls: string[];
@@ -60,7 +61,7 @@ export class Connection extends Store {
     const onEnded = (error: unknown) => this.#fail(error, true);
     while (!this.#closed && !this.ended) {
       try {
-        const session = await ChatSession.open({
+        const session = await openSession({
           ...options,
           urls: await site.urls(),
           onEnded,

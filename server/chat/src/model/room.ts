@@ -1,21 +1,21 @@
 import { detailsOf } from "@peerlink/ui/errors.ts";
-import { PagedQuery, Query } from "@peerlink/ui/query.ts";
+import { Query } from "@peerlink/ui/query.ts";
 import { undoAll } from "@peerlink/ui/store.ts";
 import type { GroupSettings, Role } from "peerlink";
 import { isAdmin, isMuted, otherPerson } from "./attention.ts";
+import { membersOf } from "./members.ts";
 import type { ChatSession, SessionOptions } from "./session.ts";
 import { explaining } from "./words.ts";
 
 export type MuteLevel = "unmuted" | "mentions" | "muted";
 
-const MEMBERS_PER_PAGE = 50;
 /** With these errors, a name is not that of a group that the user can see. */
 const NO_GROUP = ["NOT_FOUND", "INVALID", "FORBIDDEN", "CONFLICT"];
 
 /** A channel, a group, a direct conversation or a queue: its facts, its members, and what the user can do with it. */
 export class Room {
   readonly name: string;
-  readonly members = new PagedQuery((after) => this.#readMembers(after));
+  readonly members;
   readonly #session: ChatSession;
   readonly #findQueue: SessionOptions["isQueue"];
   /** What the list of conversations does not tell. */
@@ -25,6 +25,7 @@ export class Room {
 
   constructor(session: ChatSession, name: string, isQueue: SessionOptions["isQueue"]) {
     this.name = name;
+    this.members = membersOf(session, name);
     this.#session = session;
     this.#findQueue = isQueue;
   }
@@ -216,11 +217,5 @@ export class Room {
       if (NO_GROUP.includes(detailsOf(error).category ?? "")) return undefined;
       throw error;
     }
-  }
-
-  async #readMembers(after: string | undefined) {
-    const page = await this.#http.members(this.name, { after, limit: MEMBERS_PER_PAGE });
-    for (const { peer, display_name } of page.members) this.#session.people.learn(peer, display_name);
-    return page;
   }
 }

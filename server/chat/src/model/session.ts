@@ -1,10 +1,8 @@
-import { isTemporary } from "@peerlink/ui/errors.ts";
 import { Overlays } from "@peerlink/ui/overlays.ts";
 import { Query } from "@peerlink/ui/query.ts";
-import { forget, Saved, savedKeys } from "@peerlink/ui/saved.ts";
+import { Saved } from "@peerlink/ui/saved.ts";
 import { Store } from "@peerlink/ui/store.ts";
 import {
-  connect,
   type ConversationList,
   type HttpApi,
   type PeerLinkClient,
@@ -13,14 +11,15 @@ import {
   type TimelineOptions,
 } from "peerlink";
 import { attention, badge, otherPerson } from "./attention.ts";
-import { Drafts } from "./drafts.ts";
+import type { Drafts } from "./drafts.ts";
 import { roomOf } from "./messages.ts";
 import { Navigation } from "./navigation.ts";
 import { People } from "./people.ts";
 import { Rooms } from "./rooms.ts";
 import type { Route } from "./routes.ts";
+import type { UserStorage } from "./storage.ts";
 import type { Tab } from "./tab.ts";
-import { Timelines } from "./timelines.ts";
+import type { Timelines } from "./timelines.ts";
 
 export interface SessionOptions {
   urls: string[];
@@ -44,12 +43,6 @@ const ROOMS_MAX = 1_000;
 const BLOCKED_MAX = 1_000;
 const INVITATIONS_MAX = 3;
 
-/** Returns the prefix of everything that the browser saves for a user. */
-const storageOf = (peer: string) => `chat.${peer}/`;
-
-/** Deletes the drafts, the unsent messages and everything else that the browser has saved for a user. */
-export const forgetUser = (peer: string) => savedKeys(storageOf(peer)).forEach(forget);
-
 /**
  * Everything that belongs to one user: the connection, the lists, the rooms, the route and the open dialogs. A change
  * of user replaces it.
@@ -58,7 +51,7 @@ export class ChatSession extends Store {
   readonly client: PeerLinkClient;
   readonly name: string;
   readonly http: HttpApi;
-  readonly storage: string;
+  readonly storage: UserStorage;
   readonly people: People;
   readonly drafts: Drafts;
   readonly conversations: ConversationList;
@@ -72,6 +65,7 @@ export class ChatSession extends Store {
   /** Whether the session can move to a router at another address. */
   readonly canFailOver: boolean;
   connected = true;
+  isClosed = false;
   /** Why the session cannot reconnect, if that is known. */
   obstacle: unknown;
 
@@ -83,45 +77,25 @@ export class ChatSession extends Store {
   #presence: Map<string, Presence> = new Map();
   #changeListeners: Set<(room: string | undefined) => void> = new Set();
   #watched = "-";
-  #closed = false;
 
-  static async open(options: SessionOptions) {
-    const { urls, token, onEnded, onObstacle } = options;
-    let session: ChatSession | undefined = undefined;
-    const client = await connect({
-      url: urls,
-      token,
-      autoConfirm: true,
-      requestTimeoutMs: 10_000,
-      reconnectMaxMs: 2_000,
-      onState: (state) => session && session.#setConnected(state === "connected"),
-      onError: (error) => {
-        if (!session) return onObstacle?.(error);
-        if (session.#closed) return;
-        if (client.state === "closed") onEnded(error);
-        else if (error.code === "DELIVERY_GAP") session.#catchUp();
-        else if (client.state === "reconnecting") session.#setConnected(false, error);
-        else if (!isTemporary(error)) session.onFailure(error);
-      },
-    });
-    session = new ChatSession(client, options);
-    return session;
-  }
-
-  constructor(client: PeerLinkClient, { urls, functions = {}, tab, resume, showsAccounts, isQueue }: SessionOptions) {
+  constructor(
+    client: PeerLinkClient,
+    storage: UserStorage,
+    { urls, tab, resume, showsAccounts, isQueue }: SessionOptions,
+  ) {
     super();
     this.client = client;
     this.name = client.name;
     this.http = client.http;
-    this.storage = storageOf(client.name);
+    this.storage = storage;
     this.people = new People(client.http, showsAccounts);
-    this.drafts = new Drafts(this.storage);
+    this.drafts = storage.drafts;
     this.conversations = client.conversationList({ pageSize: 200, maxBody: 0, threads: "apart" });
     this.threads = client.threadList();
-    this.timelines = new Timelines(client, this.storage, functions);
+    this.timelines = storage.timelines;
     this.rooms = new Rooms(this, isQueue);
     this.canFailOver = urls.length > 1;
-    this.#lastRoom = new Saved("localStorage", `${this.storage}last-room`, "");
+    this.#lastRoom = new Saved("localStorage", `${storage.prefix}last-room`, "");
     if (tab) this.navigation.attach(tab, "#");
     if (resume?.name === this.name) this.navigation.go(resume.route);
     this.conversations.subscribe((rooms) => {
@@ -134,9 +108,9 @@ export class ChatSession extends Store {
   }
 
   close() {
-    this.#closed = true;
+    this.isClosed = true;
     this.navigation.detach();
-    this.timelines.save();
+    this.storage.close();
     void this.client.close({ timeoutMs: 1_000 });
   }
 
@@ -228,7 +202,7 @@ export class ChatSession extends Store {
     const peers = [...new Set(this.conversations.items.flatMap((room) => otherPerson(room) ?? []))]
       .slice(0, ROOMS_MAX)
       .sort();
-    if (peers.join() === this.#watched || this.#closed) return;
+    if (peers.join() === this.#watched || this.isClosed) return;
     this.#watched = peers.join();
     for (const peer of this.#presence.keys()) if (!peers.includes(peer)) this.#presence.delete(peer);
     this.client.watch({
@@ -252,14 +226,15 @@ export class ChatSession extends Store {
     void this.invitations.reload();
   }
 
-  #catchUp() {
+  /** Reads again what a missed signal may have changed. */
+  catchUp() {
     this.#reloadGroups();
     this.#changeListeners.forEach((listener) => listener(undefined));
     void this.#loadBlocks();
   }
 
-  #setConnected(connected: boolean, obstacle?: unknown) {
-    if (connected && !this.connected) this.#catchUp();
+  setConnected(connected: boolean, obstacle?: unknown) {
+    if (connected && !this.connected) this.catchUp();
     this.connected = connected;
     this.obstacle = obstacle;
     this.changed();

@@ -6,8 +6,9 @@ import { useChat } from "../context.ts";
 import { InviteDialog } from "../dialogs/on-demand.tsx";
 import type { Room } from "../model/room.ts";
 import { Avatar, Name } from "../ui/person.tsx";
-import { Conversation, useOpenTimeline } from "./conversation.tsx";
+import { Conversation } from "./conversation.tsx";
 import { JoinButton } from "./obstacle.tsx";
+import { useOpenTimeline } from "./open-timeline.ts";
 import { iconOf, RoomHeader } from "./room-header.tsx";
 import { ThreadPane } from "./thread-pane.tsx";
 

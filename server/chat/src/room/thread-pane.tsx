@@ -7,8 +7,9 @@ import { useChat } from "../context.ts";
 import type { Room } from "../model/room.ts";
 import { Thread } from "../model/thread.ts";
 import { Link } from "../ui/link.tsx";
-import { Conversation, type ConversationProps, useOpenTimeline } from "./conversation.tsx";
+import { Conversation, type ConversationProps } from "./conversation.tsx";
 import { MessageRow } from "./message.tsx";
+import { useOpenTimeline } from "./open-timeline.ts";
 
 export function ThreadPane({ room, root, at }: { room: Room; root: number; at?: number }) {
   const { session, navigation, overlays } = useChat();

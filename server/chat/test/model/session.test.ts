@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { forgetUser } from "../../src/model/session.ts";
+import { forgetUser } from "../../src/model/storage.ts";
 import { channel, direct, serve, sessionOf } from "../support/session.ts";
 import { FakeTab } from "../support/tab.ts";
 
@@ -57,7 +57,7 @@ test("drafts keep the keys under which browsers have saved them, and belong to o
   const other = sessionOf(t, { name: "me2" }).session;
   assert.equal(other.drafts.get("books/7").text, "");
   other.drafts.set("books", { text: "mine", picked: [] });
-  forgetUser("me");
+  void forgetUser("me");
 
   assert.deepEqual(Object.keys(localStorage), ["peerlink.chat.me2/draft.books"]);
 });

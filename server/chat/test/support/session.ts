@@ -10,6 +10,7 @@ import {
   type Watch,
 } from "peerlink";
 import { ChatSession, type SessionOptions } from "../../src/model/session.ts";
+import { UserStorage } from "../../src/model/storage.ts";
 
 /** Maps `METHOD /path` to the JSON of a response, to a `Response`, or to a function that returns one of them. */
 type Routes = Record<string, ((url: URL, body: unknown) => unknown) | object>;
@@ -80,7 +81,8 @@ export function sessionOf(t: TestContext, options: Partial<SessionOptions> & { n
     watch: (watch: Watch) => Object.assign(signals, watch),
     close: async () => {},
   };
-  const session = new ChatSession(client as unknown as PeerLinkClient, {
+  const fake = client as unknown as PeerLinkClient;
+  const session = new ChatSession(fake, new UserStorage(fake), {
     urls: URLS,
     token: "plk_test",
     onEnded: () => {},

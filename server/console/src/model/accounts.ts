@@ -1,4 +1,4 @@
-import { ChatSession, forgetUser, roomOf } from "@peerlink/chat";
+import { type ChatSession, forgetUser, openSession, roomOf } from "@peerlink/chat";
 import { describe, isTemporary } from "@peerlink/ui/errors.ts";
 import { Saved } from "@peerlink/ui/saved.ts";
 import { Store } from "@peerlink/ui/store.ts";
@@ -60,7 +60,7 @@ export class Accounts extends Store {
       if (attempt === this.#attempts) this.error = error;
       this.changed();
     };
-    const session = await ChatSession.open({
+    const session = await openSession({
       urls: this.site.urls,
       token,
       showsAccounts: true,
