@@ -1,10 +1,12 @@
 // What the views need to know about a message, whichever response it came from.
 import type { StoredMessage, TimelineItem, TimelineMessage } from "peerlink";
+import { CHARACTERS_MAX, parseMarkdown, textOf } from "./markup.ts";
 import type { ChatSession } from "./session.ts";
 
 export type Message = TimelineMessage;
 
 export const MARKDOWN = "text/markdown; charset=utf-8";
+const EXCERPT_MAX = 300;
 const PICTURES = ["image/png", "image/jpeg", "image/gif", "image/webp", "image/avif"];
 
 /** Returns a content type without its parameters. */
@@ -83,9 +85,10 @@ export function excerpt({
   if (withheld) return "Edited after you left";
   if (isPicture(contentType)) return "(picture)";
   if (!isText(contentType)) return isSealed(contentType) ? "Encrypted message" : "(file)";
-  const start = text.slice(0, 300);
-  const plain = mediaType(contentType) === "text/markdown" ? start.replace(/```\w*|\*\*|`|^[>#]+ /gm, "") : start;
-  return plain.replace(/\s+/g, " ").trim();
+  const shown =
+    mediaType(contentType) === "text/markdown" ? textOf(parseMarkdown(text.slice(0, CHARACTERS_MAX))) : text;
+  const characters = [...shown.slice(0, CHARACTERS_MAX).replace(/\s+/g, " ").trim()];
+  return characters.slice(0, EXCERPT_MAX).join("") + (characters.length > EXCERPT_MAX ? "…" : "");
 }
 
 /** Returns a file's name without directories and invisible characters, which could disguise its type. */

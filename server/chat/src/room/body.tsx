@@ -3,14 +3,13 @@ import { Memo } from "@peerlink/ui/memo.ts";
 import type { TimelineItem } from "peerlink";
 import { useMemo, useState } from "preact/hooks";
 import { useChat } from "../context.ts";
+import { CHARACTERS_MAX } from "../model/markup.ts";
 import { isPicture, isSealed, isText, mediaType } from "../model/messages.ts";
-import { renderMarkdown } from "../text/markdown.tsx";
+import { codeBlock, renderMarkdown } from "../text/markdown.tsx";
 import { decorator } from "../text/marks.tsx";
-import { codeBlock, renderPlain } from "../text/plain.tsx";
+import { renderPlain } from "../text/plain.tsx";
 import { FileCard, Picture } from "./attachments.tsx";
 
-/** Bounds the layout time of a message, until its reader asks for the rest. */
-const CHARACTERS_MAX = 12_000;
 /** A browser's time to break a word into lines grows with the square of its length. */
 const WORD_MAX = 2_000;
 
@@ -48,10 +47,11 @@ function Text({
   const length = useMemo(() => (text.length > WORD_MAX ? shownLength(text) : text.length), [text]);
   const nodes = () => {
     const decorate = decorator(names, self, query);
+    const mark = decorator([], self, query);
     const shown = whole ? text : text.slice(0, length);
     const type = mediaType(contentType);
-    if (/json|xml|yaml/.test(type)) return codeBlock(shown, decorate);
-    return (type === "text/markdown" && shown.length <= CHARACTERS_MAX ? renderMarkdown : renderPlain)(shown, decorate);
+    if (/json|xml|yaml/.test(type)) return codeBlock(shown, mark);
+    return (type === "text/markdown" ? renderMarkdown : renderPlain)(shown, decorate, mark);
   };
   const isEmoji =
     text.length <= 16 && /^(?:\p{Extended_Pictographic}|\p{Emoji_Modifier}|\u200d|\ufe0f| )+$/u.test(text);

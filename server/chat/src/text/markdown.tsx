@@ -1,111 +1,87 @@
-// Renders Markdown from the lexer's tokens. It never parses HTML, and loads no image.
-import { Lexer, type MarkedToken, type Token, type Tokens } from "marked";
+// Renders the parts of a text. It never parses HTML, and loads no image.
 import { type ComponentChildren, h } from "preact";
-import { codeBlock, type Decorate, link, renderPlain } from "./plain.tsx";
+import { type Item, parseMarkdown, type Part, type Row } from "../model/markup.ts";
+import type { Decorate } from "./plain.tsx";
 
 /**
- * The lexer can scan a paragraph again for each of its markers. This bounds their product, in all paragraphs together.
+ * @param decorate renders prose
+ * @param mark renders the text of code and of links, which mentions nobody
  */
-const WORK_MAX = 1_000_000;
-const CELLS_MAX = 2_000;
-const LINES_MAX = 1_000;
-const DEPTH_MAX = 12;
+export const renderMarkdown = (text: string, decorate: Decorate, mark = decorate) =>
+  renderParts(parseMarkdown(text), decorate, mark);
 
-/** Falls back to plain text if the lexer could take long, or fails. */
-export function renderMarkdown(text: string, decorate: Decorate) {
-  try {
-    if (!isCostly(text)) return nodesOf(Lexer.lex(text, { gfm: true, breaks: true }), decorate, 0);
-  } catch {
-    // Deep nesting exhausts the stack.
-  }
-  return renderPlain(text, decorate);
-}
+export const codeBlock = (code: string, mark: Decorate) => (
+  <pre tabindex={0} dir="ltr">
+    <code>{mark(code)}</code>
+  </pre>
+);
 
-function isCostly(text: string) {
-  const lines = text.split("\n");
-  const count = (part: string, pattern: RegExp) => part.match(pattern)?.length ?? 0;
-  const work = text
-    .split("\n\n")
-    .reduce(
-      (sum, part) => sum + part.length * count(part, /[*_~[\]()<>`\\&@]|^[ \t]*[-+\d]|[-+.] (?=[-+\d])|[ \t]{8}/gm),
-      0,
-    );
-  const longestWord = text.split(/\s+/).reduce((longest, word) => Math.max(longest, word.length), 0);
-  const columns = lines.reduce((most, line) => Math.max(most, count(line, /\|/g)), 0);
-  return work > WORK_MAX || longestWord > 2_000 || lines.length > LINES_MAX || columns * lines.length > CELLS_MAX;
-}
-
-function nodesOf(tokens: Token[] | undefined = [], decorate: Decorate, depth: number): ComponentChildren {
-  const inner = (parent: { tokens?: Token[] }) => nodesOf(parent.tokens, decorate, depth + 1);
-  const row = (cells: Tokens.TableCell[]) => (
-    <tr>
-      {cells.map((cell) => h(cell.header ? "th" : "td", { style: { textAlign: cell.align ?? "start" } }, inner(cell)))}
-    </tr>
-  );
-  return (tokens as MarkedToken[]).map((token) => {
-    if (depth > DEPTH_MAX) return decorate(token.raw);
-    switch (token.type) {
-      case "space":
-        return null;
+export function renderParts(parts: Part[], decorate: Decorate, mark: Decorate): ComponentChildren {
+  const inner = (parent: { parts: Part[] }) => renderParts(parent.parts, decorate, mark);
+  return parts.map((part) => {
+    if (typeof part === "string") return decorate(part);
+    switch (part.type) {
       case "paragraph":
-        return <p dir="auto">{inner(token)}</p>;
+        return <p dir="auto">{inner(part)}</p>;
       case "heading":
         // A message's headings must not enter the page's outline.
         return (
           <p dir="auto" class="heading">
-            <strong>{inner(token)}</strong>
+            <strong>{inner(part)}</strong>
           </p>
         );
-      case "text":
-        return token.tokens ? inner(token) : decorate(token.text);
-      case "escape":
-        return token.text;
       case "strong":
       case "em":
       case "del":
-      case "blockquote":
-        return h(token.type, null, inner(token));
-      case "br":
-      case "hr":
-        return h(token.type, null);
-      case "codespan":
-        return <code>{decorate(token.text)}</code>;
+        return h(part.type, null, inner(part));
+      case "quotation":
+        return <blockquote>{inner(part)}</blockquote>;
+      case "rule":
+        return <hr />;
       case "code":
-        return codeBlock(token.text, decorate);
+        return <code>{mark(part.text)}</code>;
+      case "pre":
+        return codeBlock(part.text, mark);
       case "link":
-        return link(token.href, token.text ? inner(token) : token.href);
-      case "image":
-        return link(token.href, token.text || token.href);
-      case "list": {
-        const items = token.items.map((item) => <li>{inner(item)}</li>);
-        return token.ordered ? (
-          <ol dir="auto" start={token.start || undefined}>
-            {items}
-          </ol>
-        ) : (
-          <ul dir="auto">{items}</ul>
-        );
-      }
-      case "checkbox":
-        return token.checked ? "☑ " : "☐ ";
+        return link(new URL(part.address).href, renderParts(part.parts, mark, mark));
+      case "list":
+        return list(part.parts, inner);
       case "table":
-        return (
-          <div class="table" tabindex={0}>
-            <table>
-              <thead>{row(token.header)}</thead>
-              <tbody>{token.rows.map(row)}</tbody>
-            </table>
-          </div>
-        );
-      case "def":
-      case "html":
-        return token.type === "def" || token.block ? (
-          <p dir="auto">{decorate(token.raw.trimEnd())}</p>
-        ) : (
-          decorate(token.raw)
-        );
-      default:
-        return decorate(token.raw);
+        return table(part.parts, part.alignments, inner);
     }
   });
+}
+
+type Inner = (parent: { parts: Part[] }) => ComponentChildren;
+
+const link = (href: string, label: ComponentChildren) => (
+  <a href={href} title={href} target="_blank" rel="noopener noreferrer">
+    {label}
+  </a>
+);
+
+/** Only a star becomes a bullet. Numbers, plus and minus can carry meaning, so they stay as they were typed. */
+function list(items: Item[], inner: Inner) {
+  const style = { "--marker-length": String(Math.max(...items.map(({ marker }) => marker.length))) };
+  return h(
+    /\d/.test(items[0].marker) ? "ol" : "ul",
+    { dir: "auto", style },
+    items.map((item) => (
+      <li style={{ listStyleType: item.marker === "*" ? "" : `"${item.marker} "` }}>{inner(item)}</li>
+    )),
+  );
+}
+
+function table([header, ...rows]: Row[], alignments: string[], inner: Inner) {
+  const row = ({ parts }: Row, tag: "th" | "td") => (
+    <tr>{parts.map((cell, index) => h(tag, { style: { textAlign: alignments[index] } }, inner(cell)))}</tr>
+  );
+  return (
+    <div class="table" tabindex={0}>
+      <table>
+        <thead>{row(header, "th")}</thead>
+        <tbody>{rows.map((each) => row(each, "td"))}</tbody>
+      </table>
+    </div>
+  );
 }

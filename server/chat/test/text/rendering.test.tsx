@@ -9,18 +9,44 @@ import { renderPlain } from "../../src/text/plain.tsx";
 const asIs = (text: string) => text;
 /** Leaves out the attributes that every element of a kind has. */
 const html = (nodes: ComponentChildren) =>
-  renderToString(<>{nodes}</>).replace(/ (dir|tabindex|title|target|rel)="[^"]*"/g, "");
+  renderToString(<>{nodes}</>).replace(/ (dir|style|tabindex|title|target|rel)="[^"]*"/g, "");
 const markdown = (text: string) => html(renderMarkdown(text, asIs));
 const plain = (text: string) => html(renderPlain(text, asIs));
 
 test("Markdown gets emphasis, code, lists and quotations", () => {
   assert.equal(
     markdown("**a** _b_ ~~c~~ `d`\ne"),
-    "<p><strong>a</strong> <em>b</em> <del>c</del> <code>d</code><br/>e</p>",
+    "<p><strong>a</strong> <em>b</em> <del>c</del> <code>d</code>\ne</p>",
   );
-  assert.equal(markdown("3. a\n4. b"), '<ol start="3"><li>a</li><li>b</li></ol>');
+  assert.equal(markdown("3. a\n4. b"), "<ol><li><p>a</p></li><li><p>b</p></li></ol>");
   assert.equal(markdown("> a"), "<blockquote><p>a</p></blockquote>");
   assert.equal(markdown("```js\n**a** /* b */\n```"), "<pre><code>**a** /* b */</code></pre>");
+});
+
+test("emphasis nests, and stands beside punctuation, emoji and unspaced scripts", () => {
+  assert.equal(markdown("***a*** **b *c***"), "<p><strong><em>a</em></strong> <strong>b <em>c</em></strong></p>");
+  assert.equal(markdown("(*a*), **b:** **Ann**'s"), "<p>(<em>a</em>), <strong>b:</strong> <strong>Ann</strong>'s</p>");
+  assert.equal(markdown("🎉**_a_**🎉"), "<p>🎉<strong><em>a</em></strong>🎉</p>");
+  assert.equal(markdown("这是**重点**内容"), "<p>这是<strong>重点</strong>内容</p>");
+  assert.equal(markdown("**www.a.org**"), '<p><strong><a href="https://www.a.org/">www.a.org</a></strong></p>');
+});
+
+test("an item holds lists, code and a check box, and a quotation holds code", () => {
+  assert.equal(
+    markdown("1. a\n   - [x] b\n\n   ```sh\n   c\n   ```\n2. d"),
+    "<ol><li><p>a</p><ul><li><p>☑ b</p></li></ul><pre><code>c</code></pre></li><li><p>d</p></li></ol>",
+  );
+  assert.equal(
+    markdown("> ```\n> a\n> ```\n> > b"),
+    "<blockquote><pre><code>a</code></pre><blockquote><p>b</p></blockquote></blockquote>",
+  );
+});
+
+test("a table has a header and aligned columns", () => {
+  const table = "| a | b |\n|---|--:|\n| | *c* |";
+
+  assert.match(markdown(table), /<thead><tr><th>a<.th><th>b<.th><.tr><.thead><tbody><tr><td><.td><td><em>c<.em><.td>/);
+  assert.match(renderToString(<>{renderMarkdown(table, asIs)}</>), /<th style="text-align:end;">b/);
 });
 
 test("a heading stays out of the page's outline", () => {
@@ -35,12 +61,14 @@ test("HTML stays text", () => {
 });
 
 test("only web and mail addresses become links, and no image is loaded", () => {
-  assert.equal(markdown("[a](javascript:alert(1)) [b](/v1/me) [c](data:text/html,x)"), "<p>a b c</p>");
+  const others = "[a](javascript:alert(1)) [b](/v1/me) [c](data:text/html,x)";
+
+  assert.equal(markdown(others), `<p>${others}</p>`);
   assert.equal(markdown("![a](https://example.com/a.png)"), '<p><a href="https://example.com/a.png">a</a></p>');
   assert.match(renderToString(<>{renderMarkdown("<mailto:a@example.com>", asIs)}</>), /rel="noopener noreferrer"/);
 });
 
-test("a text that would take the lexer long is shown as it was typed", () => {
+test("a text with too many marks is shown as it was typed", () => {
   const text = "*a ".repeat(3_000) + "**b**";
 
   assert.equal(markdown(text), `<p>${text}</p>`);
