@@ -33,8 +33,12 @@ export function fileSize(bytes: number) {
 
 export const capitalized = (text: string) => text.charAt(0).toUpperCase() + text.slice(1);
 
-/** Returns the form in which two texts are compared: without case and accents. */
-export const folded = (text: string) => text.normalize("NFKD").replace(/\p{M}/gu, "").toLowerCase();
+/** Returns the form in which two texts are compared: without case, accents and invisible characters. */
+export const folded = (text: string) =>
+  text
+    .normalize("NFKD")
+    .replace(/[\p{M}\p{Default_Ignorable_Code_Point}]/gu, "")
+    .toLowerCase();
 
 /** Returns a pattern that matches exactly this text. */
 export const literal = (text: string) => text.replace(/[\\^$.*+?()[\]{}|/]/g, "\\$&");

@@ -1,5 +1,5 @@
 // Marks the mentions and the search terms in a text.
-import { folded, literal } from "@peerlink/ui/format.ts";
+import { folded } from "@peerlink/ui/format.ts";
 import type { ComponentChildren } from "preact";
 import { findMentions } from "../model/mentions.ts";
 import type { Decorate } from "./plain.tsx";
@@ -7,6 +7,10 @@ import type { Decorate } from "./plain.tsx";
 const MARKS_MAX = 200;
 /** These scripts have no spaces, so a term also matches inside a run of their letters. */
 const UNSPACED = /[\p{Script=Han}\p{Script=Hiragana}\p{Script=Katakana}\p{Script=Hangul}\p{Script=Thai}]/u;
+/** The routers' search skips these characters, such as the soft hyphen. */
+const IGNORABLE = /\p{Default_Ignorable_Code_Point}/gu;
+
+const visible = (text: string) => text.replace(IGNORABLE, "");
 
 /**
  * Returns the function that renders a piece of a message's text.
@@ -26,15 +30,17 @@ export function decorator(mentioned: [string, string][], self: string, query: st
 }
 
 function marker(query: string): (text: string) => ComponentChildren {
-  const terms = query.match(/[\p{L}\p{M}\p{N}]+\*?/gu) ?? [];
+  const terms = visible(query).match(/[\p{L}\p{M}\p{N}]+\*?/gu) ?? [];
   if (terms.length === 0) return (text) => text;
   const unspaced = terms.filter((term) => UNSPACED.test(term)).map((term) => term.replace("*", ""));
   const words = terms.map(folded);
   const isHit = (word: string) =>
-    unspaced.includes(word) ||
+    unspaced.includes(visible(word)) ||
     words.some((term) => (term.endsWith("*") ? folded(word).startsWith(term.slice(0, -1)) : folded(word) === term));
-  const letter = `(?:(?!${UNSPACED.source})[\\p{L}\\p{M}\\p{N}])+`;
-  const pattern = new RegExp([...unspaced.map(literal), letter].join("|"), "gu");
+  const gap = `${IGNORABLE.source}*`;
+  const letter = `(?!${UNSPACED.source}|${IGNORABLE.source})[\\p{L}\\p{M}\\p{N}]`;
+  const runs = unspaced.map((term) => [...term].join(gap));
+  const pattern = new RegExp([...runs, `${letter}(?:${gap}${letter})*`].join("|"), "gu");
   return (text) => {
     const nodes = [];
     let end = 0;

@@ -180,6 +180,18 @@ final class ChatIT extends SdkFixture {
     }
 
     @Test
+    void anIgnorableCharacterDoesNotHideAName() {
+        Chat chat = connect("dir-uta").chat();
+        chat.setProfile("Uta Ober\u00admeier", "", List.of()).join();
+
+        for (String prefix : List.of("obermei", "ober\u00admei", "\u200bobermei")) {
+            assertThat(chat.search(prefix, "", "", 10).join().items())
+                    .extracting(Profile::displayName)
+                    .containsExactly("Uta Ober\u00admeier");
+        }
+    }
+
+    @Test
     void profilesAreSearchableUntilRemoved() {
         Chat zoe = connect("dir-zoe").chat();
         Chat other = connect("dir-other").chat();

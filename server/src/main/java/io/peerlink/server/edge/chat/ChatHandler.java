@@ -20,6 +20,7 @@ import io.peerlink.server.edge.auth.Principal;
 import io.peerlink.server.edge.protocol.BodyLimits;
 import io.peerlink.server.edge.protocol.ErrorMapper;
 import io.peerlink.server.edge.protocol.FrameMapper;
+import io.peerlink.server.edge.protocol.IgnorableCharacters;
 import io.peerlink.server.edge.protocol.Names;
 import io.peerlink.server.edge.protocol.ProfileMapper;
 import io.peerlink.server.edge.protocol.RouterException;
@@ -176,29 +177,45 @@ public final class ChatHandler {
     }
 
     public SearchPeersResponse searchPeers(Principal caller, StateView view, SearchPeersRequest request) {
-        String tag = request.getTag().isEmpty() ? "" : Names.require(request.getTag());
-        String prefix = ProfileMapper.searchPrefix(request.getPrefix());
-        ByteString after = PageCursors.decode(request.getAfter());
-        int size = Pages.size(request.getPageSize());
-        ChatView.ProfilePage page;
-        if (request.getGroup().isEmpty()) {
-            page = view.chat().search(caller.peer(), isolated, prefix, tag, after, size);
-        } else {
-            String group = Names.require(request.getGroup());
-            PeerQueries.requireMembers(view, caller.peer(), group, "", 1);
-            page = view.chat()
-                    .searchMembers(
-                            new ChatView.MemberSearch(caller.peer(), group, prefix, tag, ProfileMapper::terms),
-                            isolated,
-                            after,
-                            size);
-        }
+        String prefix = choosePrefix(caller, view, request);
+        ChatView.ProfilePage page = findProfiles(caller, view, request, prefix);
         SearchPeersResponse.Builder response =
                 SearchPeersResponse.newBuilder().setCursor(PageCursors.encode(page.next()));
         page.profiles()
                 .forEach(profile ->
                         response.addPeersBuilder().setPeer(profile.peer()).setProfile(ProfileMapper.profile(profile)));
         return response.build();
+    }
+
+    /**
+     * Drops the ignorable characters of a prefix unless a name has them too. The terms of a profile that was last saved before version 0.9.0
+     * exist only with them.
+     */
+    private String choosePrefix(Principal caller, StateView view, SearchPeersRequest request) {
+        String typed = ProfileMapper.searchPrefix(request.getPrefix());
+        String visible = ProfileMapper.searchPrefix(IgnorableCharacters.removeFrom(request.getPrefix()));
+        if (typed.equals(visible)) {
+            return visible;
+        }
+        SearchPeersRequest first =
+                request.toBuilder().clearAfter().setPageSize(1).build();
+        ChatView.ProfilePage page = findProfiles(caller, view, first, typed);
+        return page.profiles().isEmpty() && page.next().isEmpty() ? visible : typed;
+    }
+
+    private ChatView.ProfilePage findProfiles(
+            Principal caller, StateView view, SearchPeersRequest request, String prefix) {
+        String tag = request.getTag().isEmpty() ? "" : Names.require(request.getTag());
+        ByteString after = PageCursors.decode(request.getAfter());
+        int size = Pages.size(request.getPageSize());
+        if (request.getGroup().isEmpty()) {
+            return view.chat().search(caller.peer(), isolated, prefix, tag, after, size);
+        }
+        String group = Names.require(request.getGroup());
+        PeerQueries.requireMembers(view, caller.peer(), group, "", 1);
+        ChatView.MemberSearch search =
+                new ChatView.MemberSearch(caller.peer(), group, prefix, tag, ProfileMapper::terms);
+        return view.chat().searchMembers(search, isolated, after, size);
     }
 
     public GetProfileResponse getProfile(Principal caller, StateView view, GetProfileRequest request) {

@@ -68,16 +68,24 @@ public final class ProfileMapper {
                 && text.chars().noneMatch(Character::isISOControl);
     }
 
-    /** Returns the search terms: the name, the display name, and each suffix of the display name that starts at a word. */
+    /**
+     * Returns the search terms: the name, the display name, and each suffix of the display name that starts at a word. A display name with
+     * {@link IgnorableCharacters} has its terms both without and with them.
+     */
     public static List<String> terms(String peer, String displayName) {
-        String name = normalize(displayName);
-        Stream<String> fromWords = WORD.matcher(name).results().map(word -> name.substring(word.start()));
-        return Stream.concat(Stream.of(peer, name), fromWords)
+        Stream<String> fromDisplayName = Stream.of(IgnorableCharacters.removeFrom(displayName), displayName)
+                .map(ProfileMapper::normalize)
+                .flatMap(ProfileMapper::suffixes);
+        return Stream.concat(Stream.of(peer), fromDisplayName)
                 .filter(term -> !term.isEmpty())
                 .map(ProfileMapper::cut)
                 .distinct()
                 .limit(TERMS_MAX)
                 .toList();
+    }
+
+    private static Stream<String> suffixes(String name) {
+        return Stream.concat(Stream.of(name), WORD.matcher(name).results().map(word -> name.substring(word.start())));
     }
 
     /** Returns the form of a search prefix that is compared with the terms. */

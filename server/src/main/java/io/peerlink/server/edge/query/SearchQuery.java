@@ -2,6 +2,7 @@ package io.peerlink.server.edge.query;
 
 import com.google.protobuf.ByteString;
 import io.peerlink.protocol.v1.ErrorCode;
+import io.peerlink.server.edge.protocol.IgnorableCharacters;
 import io.peerlink.server.edge.protocol.RouterException;
 import io.peerlink.statemachine.SearchView;
 import io.peerlink.text.BodyCharset;
@@ -51,7 +52,7 @@ final class SearchQuery implements SearchView.Matcher {
         if (query.codePointCount(0, query.length()) > LENGTH_MAX) {
             throw bad("the query is longer than " + LENGTH_MAX + " characters", "search for a part of the text");
         }
-        List<String> terms = TERM.matcher(query)
+        List<String> terms = TERM.matcher(IgnorableCharacters.removeFrom(query))
                 .results()
                 .map(MatchResult::group)
                 .flatMap(term -> term(term).stream())

@@ -1,5 +1,6 @@
 package io.peerlink.server.edge.query;
 
+import io.peerlink.server.edge.protocol.IgnorableCharacters;
 import java.nio.charset.StandardCharsets;
 import java.text.Normalizer;
 import java.util.Optional;
@@ -9,7 +10,7 @@ import java.util.Optional;
  * word, a phrase and a prefix are all substrings of it.
  *
  * <p>A word consists of letters and digits, and each Chinese or Japanese character is a word. Case, accents and character width are folded.
- * There is no stemming and no stop list.
+ * {@link IgnorableCharacters} are skipped. There is no stemming and no stop list.
  */
 final class SearchWords {
     /** The result for a text without a word. */
@@ -52,6 +53,9 @@ final class SearchWords {
             i += Character.charCount(original);
             if (original < 0x80) {
                 afterCharacterWord = append(words, original, afterCharacterWord);
+                continue;
+            }
+            if (IgnorableCharacters.contains(original)) {
                 continue;
             }
             // Normalizing a whole text sorts its combining marks, which takes quadratic time.

@@ -24,6 +24,12 @@ final class UserTextMappingTest {
     }
 
     @Test
+    void aNameWithAnIgnorableCharacterHasTermsWithAndWithoutIt() {
+        assertThat(ProfileMapper.terms("ann", "Ann Ober\u00admeier"))
+                .contains("ann obermeier", "obermeier", "ann ober\u00admeier", "ober\u00admeier");
+    }
+
+    @Test
     void reasonIsSanitizedAndTruncatedAtCharacterBoundary() {
         assertThat(FailureMapper.reason("a\u001b[31m\nb\n")).isEqualTo("a [31m b");
         assertThat(FailureMapper.reason("x" + "😀".repeat(1_000))).isEqualTo("x" + "😀".repeat(124));

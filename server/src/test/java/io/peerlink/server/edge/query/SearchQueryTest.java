@@ -10,6 +10,7 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class SearchQueryTest {
     private static boolean finds(String query, String text) {
@@ -41,6 +42,17 @@ final class SearchQueryTest {
     void aQueryFindsOneTextAndNotTheOther(String query, String found, String other) {
         assertThat(finds(query, found)).isTrue();
         assertThat(finds(query, other)).isFalse();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0xAD, 0x34F, 0x61C, 0x180B, 0x200B, 0x200C, 0x200D, 0x200F, 0x2060, 0x3164, 0xFEFF, 0xE0041})
+    void anIgnorableCharacterDoesNotSplitAWord(int ignorable) {
+        String word = "Miet" + Character.toString(ignorable) + "vertrag";
+
+        assertThat(finds("mietvertrag", "der " + word)).isTrue();
+        assertThat(finds(word, "der Mietvertrag")).isTrue();
+        assertThat(finds("vertrag", word)).isFalse();
+        assertThat(finds("miet*" + Character.toString(ignorable), word)).isTrue();
     }
 
     @Test
