@@ -20,9 +20,9 @@ export class PeerLinkError extends Error {
   /**
    * @param {string} code
    * @param {string} message
-   * @param {{hint?: string, retryable?: boolean, retryAfterMs?: number, cause?: unknown, outcome?: Outcome}} [details]
+   * @param {{hint?: string, retryable?: boolean, retryAfterMs?: number, cause?: unknown, outcome?: Outcome, erased?: boolean}} [details]
    */
-  constructor(code, message, { hint = "", retryable = false, retryAfterMs, cause, outcome, ...unknown } = {}) {
+  constructor(code, message, { hint = "", retryable = false, retryAfterMs, cause, outcome, erased, ...unknown } = {}) {
     super(message, cause === undefined ? undefined : { cause });
     reportUnknown("PeerLinkError", unknown);
     this.name = "PeerLinkError";
@@ -35,6 +35,8 @@ export class PeerLinkError extends Error {
     this.retryAfterMs = retryAfterMs;
     /** Set if a tracked message, a request or a schedule ended without the expected result. */
     this.outcome = outcome;
+    /** With BAD_TOKEN for an HTTP request: true if the token is that of a sign-in, and its user was erased. */
+    this.erased = erased;
   }
 
   /**
@@ -70,11 +72,11 @@ export function reasonOf(cause) {
 
 /**
  * @param {{code?: string | number, message?: string, detail?: string, hint?: string, retryable?: boolean, id?: string,
- *     retry_after_ms?: string | number}} error an Error frame or a problem document
+ *     retry_after_ms?: string | number, erased?: boolean}} error an Error frame or a problem document
  */
-export function fromRouter({ code = "INTERNAL", message, detail, hint, retryable, id, retry_after_ms: wait }) {
+export function fromRouter({ code = "INTERNAL", message, detail, hint, retryable, id, retry_after_ms: wait, erased }) {
   const outcome = code === "ALREADY_SENT" ? { id, state: "SENT" } : undefined;
-  return new PeerLinkError(String(code), message ?? detail ?? String(code), { hint, retryable, outcome, retryAfterMs: Number(wait) || undefined });
+  return new PeerLinkError(String(code), message ?? detail ?? String(code), { hint, retryable, outcome, erased, retryAfterMs: Number(wait) || undefined });
 }
 
 /**

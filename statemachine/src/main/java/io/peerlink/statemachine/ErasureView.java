@@ -1,5 +1,6 @@
 package io.peerlink.statemachine;
 
+import com.google.protobuf.ByteString;
 import java.util.Optional;
 
 /** Read access to erasures and purges, under the rules of {@link StateView}. */
@@ -9,6 +10,9 @@ public interface ErasureView {
 
     /** Returns empty if the peer's erasure was never requested. */
     Optional<Erasure> erasure(String peer);
+
+    /** Returns true if the peer's erasure ended the sign-in whose token has this hash. */
+    boolean endedSignIn(String peer, ByteString hash);
 
     Purge purge();
 

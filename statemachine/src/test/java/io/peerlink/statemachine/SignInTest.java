@@ -54,6 +54,22 @@ final class SignInTest {
     }
 
     @Test
+    void anErasureRemembersTheSignInsThatItEnded() {
+        scenario.one(link("ann", "link", 1));
+        ByteString hash = ((Outcome.TokenCreated) scenario.one(redeem("ann", "link", "ann", "phone")))
+                .token()
+                .hash();
+        assertThat(scenario.view().erasures().endedSignIn("ann", hash)).isFalse();
+
+        scenario.one(OutboxCommands.eraseByOperator("ann", true));
+        scenario.drain();
+
+        assertThat(scenario.view().erasures().endedSignIn("ann", hash)).isTrue();
+        assertThat(scenario.view().erasures().endedSignIn("ann", Commands.hash("another")))
+                .isFalse();
+    }
+
+    @Test
     void aLinkOpensOnlyItsOwnUser() {
         scenario.apply(link("ann", "link", 1), link("", "open", 5));
 

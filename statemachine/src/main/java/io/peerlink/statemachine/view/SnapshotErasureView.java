@@ -1,5 +1,6 @@
 package io.peerlink.statemachine.view;
 
+import com.google.protobuf.ByteString;
 import io.peerlink.state.v1.ErasurePhase;
 import io.peerlink.state.v1.ErasureRecord;
 import io.peerlink.state.v1.PurgeRecord;
@@ -10,6 +11,7 @@ import io.peerlink.statemachine.StateView;
 import io.peerlink.statemachine.state.Floors;
 import io.peerlink.statemachine.state.Purges;
 import io.peerlink.statemachine.state.Tables;
+import io.peerlink.statemachine.state.Tokens;
 import io.peerlink.statemachine.store.KeyCodec;
 import io.peerlink.statemachine.store.ReadSnapshot;
 import io.peerlink.statemachine.store.RocksStore;
@@ -43,6 +45,14 @@ final class SnapshotErasureView implements ErasureView {
             return Optional.ofNullable(rows.get(Tables.ERASURES, KeyCodec.name(peer)))
                     .map(record ->
                             new Erasure(state(rows, record), record.getRequestedAtMs(), record.getDeletedAtMs()));
+        }
+    }
+
+    @Override
+    public boolean endedSignIn(String peer, ByteString hash) {
+        try (ReadSnapshot rows = store.snapshot()) {
+            ErasureRecord erasure = rows.get(Tables.ERASURES, KeyCodec.name(peer));
+            return erasure != null && erasure.getSignInsList().contains(Tokens.id(hash));
         }
     }
 

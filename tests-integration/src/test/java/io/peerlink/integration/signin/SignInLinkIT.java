@@ -172,7 +172,11 @@ final class SignInLinkIT {
         WebClient returned = signedIn(web, link(web, "club", name));
         String last = link(web, "club", name);
         web.put("/v1/cluster/erasures/" + name, "{}").expect(202);
-        returned.get("/v1/me").expect(401, "BAD_TOKEN");
+        assertThat(returned.get("/v1/me").expect(401, "BAD_TOKEN").text("erased"))
+                .isEqualTo("true");
+        assertThat(hal.get("/v1/me").expect(401, "BAD_TOKEN").json().has("erased"))
+                .as("a sign-in that had ended before")
+                .isFalse();
         redeem(web, last).expect(401, "BAD_SIGN_IN");
     }
 

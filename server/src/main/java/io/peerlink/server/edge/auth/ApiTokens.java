@@ -95,6 +95,12 @@ public final class ApiTokens {
                                         peer, scopes, hash, "", ByteString.EMPTY, found.expiresAtMs(), 0))));
     }
 
+    /** Returns true if the erasure of its user ended this token's sign-in. It reads the applied state, so never call it on an event loop. */
+    public boolean isErased(String token) {
+        Matcher parts = TOKEN.matcher(token);
+        return parts.matches() && state.read(view -> view.erasures().endedSignIn(parts.group(1), hash(token)));
+    }
+
     private Optional<Integer> scopesOf(StateView.TokenView token) {
         return token.issuer().isEmpty()
                 ? Optional.of(token.scopes())

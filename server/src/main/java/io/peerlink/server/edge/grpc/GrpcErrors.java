@@ -29,6 +29,9 @@ final class GrpcErrors {
         if (error.hasLast()) {
             info.putMetadata("last", String.valueOf(error.getLast()));
         }
+        if (error.getErased()) {
+            info.putMetadata("erased", "true");
+        }
         return StatusProto.toStatusRuntimeException(com.google.rpc.Status.newBuilder()
                 .setCode(statusCode(error.getCode()).getNumber())
                 .setMessage(error.getCode().name() + ": " + error.getMessage())

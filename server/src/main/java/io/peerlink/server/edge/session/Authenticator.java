@@ -1,6 +1,7 @@
 package io.peerlink.server.edge.session;
 
 import com.google.protobuf.ByteString;
+import io.peerlink.protocol.v1.Error;
 import io.peerlink.protocol.v1.ErrorCode;
 import io.peerlink.server.edge.auth.ApiTokens;
 import io.peerlink.server.edge.auth.Principal;
@@ -17,6 +18,11 @@ import org.jspecify.annotations.Nullable;
 
 /** Authenticates the unary calls of peers, by the token of an attached session, an API token or a JWT. Thread-safe. */
 public final class Authenticator {
+    private static final Error ERASED =
+            ErrorMapper.error(ErrorCode.BAD_TOKEN, "the token's user was erased", "").toBuilder()
+                    .setErased(true)
+                    .build();
+
     private final LeaderGate leadership;
     private final SessionRegistry sessions;
     private final SessionLookup sessionTokens;
@@ -110,9 +116,13 @@ public final class Authenticator {
 
     private CompletableFuture<Principal> verify(Credentials credentials) {
         return tokens.verify(credentials.apiToken(), clockMs.getAsLong(), work).thenCompose(holder -> {
-            Principal caller = holder.orElseThrow(() -> new RouterException(ErrorMapper.error(Rejection.BAD_TOKEN)));
+            Principal caller = holder.orElseThrow(() -> refusal(credentials.apiToken()));
             connections.attached(credentials.remote(), caller.peer());
             return jwts.requireActive(caller);
         });
+    }
+
+    private RouterException refusal(String token) {
+        return new RouterException(tokens.isErased(token) ? ERASED : ErrorMapper.error(Rejection.BAD_TOKEN));
     }
 }

@@ -9,6 +9,7 @@ import io.peerlink.statemachine.Effect;
 import io.peerlink.statemachine.Formats;
 import io.peerlink.statemachine.Outcome;
 import io.peerlink.statemachine.Rejection;
+import io.peerlink.statemachine.StateView.TokenView;
 import io.peerlink.statemachine.apply.shared.Callers;
 import io.peerlink.statemachine.apply.shared.RowBudget;
 import io.peerlink.statemachine.state.Directory;
@@ -18,7 +19,9 @@ import io.peerlink.statemachine.state.FailureReasons;
 import io.peerlink.statemachine.state.ImportMarkRows;
 import io.peerlink.statemachine.state.Peers;
 import io.peerlink.statemachine.state.Tables;
+import io.peerlink.statemachine.state.Tokens;
 import io.peerlink.statemachine.store.KeyCodec;
+import java.util.List;
 import java.util.Objects;
 
 /** Erases a peer. The command revokes its access at once. Ticks then delete its rows in bounded steps, and request the purge of the files. */
@@ -56,6 +59,7 @@ public final class ErasureApplier {
     private Outcome erase(String peer, boolean purgeNow, long callerIncarnation) {
         ErasureRecord erasure = state.transaction().get(Tables.ERASURES, KeyCodec.name(peer));
         if (erasure == null) {
+            List<Long> signIns = signInsOf(peer);
             state.invites().remove(state.peers().erase(peer));
             state.inboxes().of(peer).close();
             state.report(Effect.AccessEnded.ofPeer(peer, callerIncarnation, Rejection.ERASED));
@@ -68,6 +72,7 @@ public final class ErasureApplier {
                             .setPhase(erasesReasons() ? ErasurePhase.ERASING_LEASES : ErasurePhase.ERASING_SCHEDULES)
                             .setLocatesReasons(erasesReasons())
                             .setRequestedAtMs(state.clockMs())
+                            .addAllSignIns(signIns)
                             .setPurgeNow(purgeNow));
             // The first step runs in a later entry, because this one lists its new conversations only when it commits.
             continueAt(state.clockMs() + 1, peer);
@@ -87,6 +92,16 @@ public final class ErasureApplier {
             }
         }
         return new Outcome.Done();
+    }
+
+    private List<Long> signInsOf(String peer) {
+        if (!state.entry().reached(Formats.VERSION_0_9)) {
+            return List.of();
+        }
+        return Tokens.all(state.transaction(), peer).stream()
+                .filter(TokenView::isSignIn)
+                .map(token -> Tokens.id(token.hash()))
+                .toList();
     }
 
     /** Takes the next step of an erasure, and schedules the one after it. */

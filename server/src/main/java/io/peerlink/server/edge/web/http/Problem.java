@@ -87,6 +87,9 @@ public final class Problem extends RuntimeException {
         if (error.hasLast()) {
             document.addProperty("last", error.getLast());
         }
+        if (error.getErased()) {
+            document.addProperty("erased", true);
+        }
         members.asMap().forEach(document::add);
         return document;
     }
