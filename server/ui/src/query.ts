@@ -23,7 +23,7 @@ export class Query<T> extends Store {
     if (isFirst) void this.reload();
     return () => {
       unsubscribe();
-      if (!this.isObserved) this.forget();
+      if (!this.isObserved) this.#forget();
     };
   }
 
@@ -41,40 +41,9 @@ export class Query<T> extends Store {
     this.changed();
   };
 
-  protected forget() {
+  #forget() {
     this.#reads++;
     this.data = undefined;
     this.error = undefined;
-  }
-}
-
-/** One page of a list. */
-export class PagedQuery<T> extends Query<T> {
-  readonly #cursors: string[];
-
-  constructor(load: (after: string | undefined) => Promise<T>) {
-    const cursors: string[] = [];
-    super(() => load(cursors.at(-1)));
-    this.#cursors = cursors;
-  }
-
-  /** The cursor of the current page; undefined on the first one. */
-  get after() {
-    return this.#cursors.at(-1);
-  }
-
-  next = (cursor: string) => {
-    if (cursor !== this.after) this.#cursors.push(cursor);
-    void this.reload();
-  };
-
-  previous = () => {
-    this.#cursors.pop();
-    void this.reload();
-  };
-
-  protected override forget() {
-    super.forget();
-    this.#cursors.length = 0;
   }
 }

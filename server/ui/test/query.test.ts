@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { setImmediate as settle } from "node:timers/promises";
-import { PagedQuery, Query } from "../src/query.ts";
+import { Query } from "../src/query.ts";
 
 /** A query whose reads the test answers. */
 function controlled() {
@@ -59,18 +59,4 @@ test("an answer that arrives after the last view has left is dropped", async () 
   await settle();
 
   assert.equal(query.data, undefined);
-});
-
-test("pages go forth and back, and the next view starts at the first one", () => {
-  const cursors: (string | undefined)[] = [];
-  const pages = new PagedQuery(async (after) => cursors.push(after));
-  const leave = pages.subscribe(() => {});
-
-  pages.next("b");
-  pages.next("d");
-  pages.previous();
-  leave();
-  pages.subscribe(() => {});
-
-  assert.deepEqual(cursors, [undefined, "b", "d", "b", undefined]);
 });

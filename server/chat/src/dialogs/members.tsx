@@ -1,11 +1,13 @@
 import { anchorOf, ConfirmDialog, Dialog, Menu } from "@peerlink/ui/dialog.tsx";
 import { describe, detailsOf } from "@peerlink/ui/errors.ts";
-import { counted } from "@peerlink/ui/format.ts";
+import { counted, folded } from "@peerlink/ui/format.ts";
 import { valueOf } from "@peerlink/ui/forms.ts";
 import { useStore } from "@peerlink/ui/hooks.ts";
 import { Icon, IconButton } from "@peerlink/ui/icon.tsx";
 import { ErrorNote, polled } from "@peerlink/ui/states.tsx";
-import { useState } from "preact/hooks";
+import type { Member } from "peerlink";
+import type { ComponentChildren } from "preact";
+import { useMemo, useState } from "preact/hooks";
 import { useChat } from "../context.ts";
 import type { Room } from "../model/room.ts";
 import { usePeopleSearch } from "../ui/people-search.ts";
@@ -18,6 +20,8 @@ interface Props {
 }
 
 const FOUND_MAX = 50;
+const INVITEES_MAX = 20;
+const MEMBERS_PER_PAGE = 50;
 const ROLES: Record<string, string> = { owner: "Owner", admin: "Admin", reader: "Reads only" };
 
 export function MembersDialog({ room, onClose }: Props) {
@@ -26,7 +30,9 @@ export function MembersDialog({ room, onClose }: Props) {
   const { title, info, isAdmin } = useStore(room);
   const members = useStore(room.members);
   const [filter, setFilter] = useState("");
-  const search = usePeopleSearch(filter || undefined, room, FOUND_MAX);
+  // Only the routers can find the members that an incomplete list lacks.
+  const asksRouters = filter !== "" && members.data?.more;
+  const search = usePeopleSearch(asksRouters ? filter : undefined, room, FOUND_MAX);
 
   const exclude = (peer: string, how: "remove" | "ban", verb: string, warning: string) => () =>
     overlays.open(ConfirmDialog, {
@@ -101,33 +107,25 @@ export function MembersDialog({ room, onClose }: Props) {
           </button>
         )}
       </div>
-      {filter ? (
+      {asksRouters ? (
         <>
           <ul class="entries" aria-label="Members">
             {search.found.map(entry)}
           </ul>
           {search.current && search.found.length === 0 && <p class="muted">No member has that name.</p>}
+          {search.found.length >= FOUND_MAX && <p class="muted">Type more of the name to find other members.</p>}
+          <ErrorNote error={search.error} />
         </>
       ) : (
-        polled(members, (page) => (
+        polled(members, (list) => (
           <>
-            <ul class="entries" aria-label="Members">
-              {people.sorted(page.members).map(entry)}
-            </ul>
-            {(page.more || members.after) && (
-              <div class="row end">
-                <button class="button small" disabled={!members.after} onClick={members.previous}>
-                  Previous
-                </button>
-                <button
-                  class="button small"
-                  disabled={!page.more}
-                  onClick={() => members.next(page.members[page.members.length - 1].peer)}
-                >
-                  Next
-                </button>
-              </div>
+            {list.more && (
+              <p class="note">
+                This list has only {list.members.length.toLocaleString()} of the members. Type a name to find any other.
+              </p>
             )}
+            {info?.announcements && !isAdmin && <p class="note">Only admins can see the other members.</p>}
+            <MemberPages key={filter} members={list.members} filter={filter} entry={entry} />
           </>
         ))
       )}
@@ -135,10 +133,53 @@ export function MembersDialog({ room, onClose }: Props) {
   );
 }
 
+function MemberPages({
+  members,
+  filter,
+  entry,
+}: {
+  members: Member[];
+  filter: string;
+  entry: (member: Member) => ComponentChildren;
+}) {
+  const { people } = useChat().session;
+  const matching = useMemo(() => {
+    const wanted = folded(filter);
+    return members.filter(({ peer, display_name }) => folded(display_name || peer).includes(wanted) || peer === wanted);
+  }, [members, filter]);
+  const pages = Math.ceil(matching.length / MEMBERS_PER_PAGE);
+  const [chosen, choose] = useState(0);
+  // Members may have left since the page was chosen.
+  const page = Math.min(chosen, pages - 1);
+  const shown = matching.slice(page * MEMBERS_PER_PAGE, (page + 1) * MEMBERS_PER_PAGE);
+  for (const { peer, display_name } of shown) people.learn(peer, display_name);
+  if (pages === 0) return <p class="muted">No member has that name.</p>;
+  return (
+    <>
+      <ul key={page} class="entries" aria-label="Members">
+        {shown.map(entry)}
+      </ul>
+      {pages > 1 && (
+        <div class="row end">
+          <span class="muted small" role="status">
+            Page {page + 1} of {pages}
+          </span>
+          <button class="button small" disabled={page === 0} onClick={() => choose(page - 1)}>
+            Previous
+          </button>
+          <button class="button small" disabled={page === pages - 1} onClick={() => choose(page + 1)}>
+            Next
+          </button>
+        </div>
+      )}
+    </>
+  );
+}
+
 export function InviteDialog({ room, onClose }: Props) {
   const { session } = useChat();
   const [filter, setFilter] = useState("");
-  const search = usePeopleSearch(filter, undefined, 20);
+  const search = usePeopleSearch(filter, undefined, INVITEES_MAX);
   const [results, setResults] = useState<Map<string, unknown>>(new Map());
 
   const attempt = (peer: string, request: Promise<unknown>) =>
@@ -227,6 +268,7 @@ export function InviteDialog({ room, onClose }: Props) {
           Nobody has that name. A newcomer first needs a sign-in link from the person who runs this chat.
         </p>
       )}
+      {search.found.length >= INVITEES_MAX && <p class="muted">Type more of the name to find other people.</p>}
       <ErrorNote error={search.error} />
     </Dialog>
   );

@@ -132,7 +132,7 @@ test("a ban updates the list of members", async (t) => {
   const room = session.rooms.get("books");
   room.members.subscribe(() => {});
   await settle();
-  assert.equal(session.people.nameOf("mal"), "Mal");
+  assert.equal(room.members.data?.members.length, 2);
 
   await room.ban("mal");
   await settle();

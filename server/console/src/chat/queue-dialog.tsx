@@ -1,6 +1,6 @@
 import type { ChatSession, Room } from "@peerlink/chat";
 import { fieldsOf, valueOf } from "@peerlink/ui/forms.ts";
-import { useAction, useStore } from "@peerlink/ui/hooks.ts";
+import { useAction, usePages, useStore } from "@peerlink/ui/hooks.ts";
 import { ErrorNote } from "@peerlink/ui/states.tsx";
 import type { Member } from "peerlink";
 import { go } from "../lib/route.ts";
@@ -12,13 +12,18 @@ import { polled } from "../ui/states.tsx";
 import { toast } from "../ui/toasts.tsx";
 import { ROLES } from "./group-settings.tsx";
 
+const MEMBERS_PER_PAGE = 50;
+
 /** The members of a queue. The chat app's dialog covers only groups. */
 export function QueueDialog({ session, room, onClose }: { session: ChatSession; room: Room; onClose: () => void }) {
   const self = session.name;
   const queue = room.name;
   const members = useStore(room.members);
+  const pages = usePages();
+  const first = Number(pages.after ?? 0);
+  const end = first + MEMBERS_PER_PAGE;
   const ownRole = members.data?.members.find(({ peer }: Member) => peer === self)?.role;
-  // The peer's own role may be on another page. The controls then stay, and the router decides.
+  // The peer's own role may be missing from a very long list. The controls then stay, and the router decides.
   const mayManage = ownRole !== "reader" && ownRole !== "member";
 
   const manage = manageQueue(session, queue);
@@ -86,12 +91,13 @@ export function QueueDialog({ session, room, onClose }: { session: ChatSession; 
   );
   return (
     <Dialog title={`Members of ${queue}`} onClose={onClose}>
-      {polled(members, (page) => (
+      {polled(members, (list) => (
         <>
           <ul class="entries" aria-label="Members">
-            {page.members.map(entry)}
+            {list.members.slice(first, end).map(entry)}
           </ul>
-          <Pager pages={members} next={page.more ? page.members.at(-1)?.peer : undefined} />
+          <Pager pages={pages} next={end < list.members.length ? String(end) : undefined} />
+          {list.more && <p class="muted">The queue has more members than this list shows.</p>}
           {mayManage && (
             <form class="row" onSubmit={invite.run}>
               <input name="peer" required aria-label="Peer to invite" placeholder="Name of a peer" {...VERBATIM} />
