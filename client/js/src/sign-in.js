@@ -85,17 +85,18 @@ export class SignInApi {
   /**
    * Begins a sign-in through an issuer's provider, in place of any unfinished one. Send the browser to the resulting `url`.
    * @param {string} issuer
-   * @param {{redirectUri?: string, returnTo?: string, invitation?: string, signal?: AbortSignal}} [options] `redirectUri` must be registered with the provider; the
+   * @param {{redirectUri?: string, returnTo?: string, invitation?: string, chooseAccount?: boolean, signal?: AbortSignal}} [options] `redirectUri` must be registered with the provider; the
    *     default is the page's address without its query and fragment. `returnTo` stays in the storage, and `finish` returns it.
-   *     `invitation` is the secret of a link for new users, which admits a user who has no account.
+   *     `invitation` is the secret of a link for new users, which admits a user who has no account. With `chooseAccount`, the provider asks
+   *     who is signing in even if it remembers a login.
    * @returns {Promise<{url: string}>}
    */
-  async start(issuer, { redirectUri = pageAddress("redirectUri").replace(/[?#].*/, ""), returnTo, invitation, signal, ...unknown } = {}) {
+  async start(issuer, { redirectUri = pageAddress("redirectUri").replace(/[?#].*/, ""), returnTo, invitation, chooseAccount, signal, ...unknown } = {}) {
     reportUnknown("start", unknown);
     /** @type {{url: string, state: string, verifier: string}} */
     const { url, state, verifier } = await this.#result("POST", "/v1/sign-ins/start", { json: { issuer, redirect_uri: redirectUri }, signal });
     await this.#save({ issuer, redirectUri, state, verifier, key: newSignInKey(), returnTo, invitation });
-    return { url };
+    return { url: chooseAccount ? `${url}&prompt=${promptOf(url)}` : url };
   }
 
   /**
@@ -186,6 +187,14 @@ export class SignInApi {
   async #forget({ state }) {
     if (await this.#started(state)) await this.#storage.removeItem(STORAGE_KEY);
   }
+}
+
+/**
+ * OpenID Connect requires every provider to support `login`, and several refuse `select_account`. Google supports only the latter.
+ * @param {string} url the login page
+ */
+function promptOf(url) {
+  return new URL(url).hostname === "accounts.google.com" ? "select_account" : "login";
 }
 
 /** @param {string} parameter the one that replaces the address outside of a page */

@@ -63,6 +63,17 @@ test("the provider's iss and the invitation reach the router, and the provider g
   assert.partialDeepStrictEqual(redemptions()[0].json, { iss: "https://provider.invalid", invitation: "pll_0a" });
 });
 
+test("chooseAccount makes the provider ask who is signing in", async () => {
+  const promptAt = async (url, chooseAccount) => {
+    const { page } = routers({ "/v1/sign-ins/start": [() => Response.json({ url, state: "s1", verifier: "v1" })] });
+    return (await page().start("community", { redirectUri: PAGE, chooseAccount })).url.slice(url.length);
+  };
+
+  assert.equal(await promptAt("https://provider.invalid/login?state=s1", false), "");
+  assert.equal(await promptAt("https://provider.invalid/login?state=s1", true), "&prompt=login");
+  assert.equal(await promptAt("https://accounts.google.com/auth?state=s1", true), "&prompt=select_account");
+});
+
 test("iss is left out only for a router that does not know the field", async () => {
   const refusing = (detail) => atProvider({ "/v1/sign-ins": [problem("BAD_REQUEST", false, { detail })] });
   const [old, current] = [await refusing('unknown field "iss"'), await refusing("the label is too long")];

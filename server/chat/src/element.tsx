@@ -2,14 +2,15 @@
 import { describeWith } from "@peerlink/ui/errors.ts";
 import type { TimelineOptions } from "peerlink";
 import { render } from "preact";
+import { confineKeys } from "./browser/keys.ts";
 import type { Host } from "./context.ts";
 import { Site } from "./model/connection.ts";
-import type { SessionOptions } from "./model/session.ts";
+import { Embedding, type EmbeddingSettings } from "./model/embedding.ts";
 import { inPlainWords } from "./model/words.ts";
 import { EmbeddedApp, SignInApp } from "./page/app.tsx";
 
 interface Properties {
-  token?: SessionOptions["token"];
+  token?: EmbeddingSettings["token"];
   send?: TimelineOptions["send"];
   edit?: TimelineOptions["edit"];
   upload?: Host["upload"];
@@ -24,6 +25,7 @@ class PeerLinkChat extends HTMLElement {
   #properties: Properties = {};
   #root = Object.assign(document.createElement("div"), { className: "root", hidden: true });
   #site: Site | undefined;
+  #embedding = new Embedding();
   #due = false;
 
   constructor() {
@@ -36,7 +38,9 @@ class PeerLinkChat extends HTMLElement {
       this.#root.hidden = false;
       this.#update();
     };
-    this.attachShadow({ mode: "open" }).append(style, this.#root);
+    const shadow = this.attachShadow({ mode: "open" });
+    shadow.append(style, this.#root);
+    confineKeys(shadow);
     for (const name of PROPERTIES) {
       // A page can set a property before this script has loaded.
       Object.assign(this.#properties, { [name]: (this as Properties)[name] });
@@ -66,7 +70,7 @@ class PeerLinkChat extends HTMLElement {
     this.#due = true;
     queueMicrotask(() => {
       this.#due = false;
-      render(this.isConnected && !this.#root.hidden ? this.#app() : null, this.#root);
+      render(this.#app(), this.#root);
     });
   }
 
@@ -76,7 +80,8 @@ class PeerLinkChat extends HTMLElement {
     ];
     const site = (this.#site = this.#site?.given.join() === urls.join() ? this.#site : new Site(urls));
     const onTheme = (theme: string) => void (this.#root.dataset.theme = theme);
-    if (this.hasAttribute("sign-in")) return <SignInApp site={site} onTheme={onTheme} />;
+    const isShown = this.isConnected && !this.#root.hidden;
+    if (this.hasAttribute("sign-in")) return isShown && <SignInApp site={site} onTheme={onTheme} />;
     onTheme(this.getAttribute("theme") ?? "");
     const { token, send, edit, upload, openFile } = this.#properties;
     const host: Host = {
@@ -86,7 +91,8 @@ class PeerLinkChat extends HTMLElement {
       openFile,
       onStatus: (count) => this.dispatchEvent(new CustomEvent("unread", { detail: { count } })),
     };
-    return token && <EmbeddedApp site={site} host={host} token={token} functions={{ send, edit }} />;
+    this.#embedding.update({ site, send, edit, room: host.room, token: isShown || !token ? token : undefined });
+    return isShown && <EmbeddedApp embedding={this.#embedding} host={host} />;
   }
 }
 

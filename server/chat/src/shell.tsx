@@ -6,15 +6,15 @@ import { undoAll } from "@peerlink/ui/store.ts";
 import { useEffect, useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
 import { startNotifier } from "./browser/notifier.ts";
 import { ChatContext, type Host, useChat } from "./context.ts";
-import { NameDialog, preloadDialogs } from "./dialogs/on-demand.tsx";
+import { NameDialog, preloadDialogs, SearchView } from "./dialogs/on-demand.tsx";
 import { Switcher } from "./dialogs/switcher.tsx";
+import type { Account } from "./model/account.ts";
 import { readOwnProfile } from "./model/profile.ts";
 import { confined, type Route } from "./model/routes.ts";
 import type { ChatSession } from "./model/session.ts";
 import { RoomView } from "./room/room-view.tsx";
 import { BrowseView } from "./views/browse.tsx";
 import { MentionsView } from "./views/mentions.tsx";
-import { SearchView } from "./views/search.tsx";
 import { Sidebar } from "./views/sidebar.tsx";
 import { ThreadsView } from "./views/threads.tsx";
 
@@ -31,22 +31,14 @@ const VIEW_NAMES = { threads: "Threads", mentions: "Mentions", search: "Search",
 export function Shell({ session, host }: { session: ChatSession; host: Host }) {
   const { navigation, overlays } = session;
   const chat = useMemo(() => ({ session, navigation, overlays, host }), [session, host]);
+  useEffect(() => startNotifier(session, host.room), [session, host.room]);
   useEffect(() => {
-    const stopNotifier = startNotifier(session);
     const save = () => session.timelines.save();
     addEventListener("pagehide", save);
-    if (host.account) {
-      readOwnProfile(session).then(
-        ({ display_name }) => display_name || overlays.open(NameDialog, {}),
-        () => {},
-      );
-    }
+    if (host.account) greet(session, host.account).catch(() => {});
     // Only the router that served the page can supply its other parts, and the session may outlive that router.
     if (session.canFailOver) preloadDialogs();
-    return () => {
-      stopNotifier();
-      removeEventListener("pagehide", save);
-    };
+    return () => removeEventListener("pagehide", save);
   }, [session]);
   return (
     <ChatContext.Provider value={chat}>
@@ -55,6 +47,15 @@ export function Shell({ session, host }: { session: ChatSession; host: Host }) {
       <StatusReport />
     </ChatContext.Provider>
   );
+}
+
+/** Asks a newcomer for a name, and tells a member why a link has changed nothing. */
+async function greet(session: ChatSession, account: Account) {
+  const { skippedLink } = account;
+  account.skippedLink = false;
+  const { display_name: name } = await readOwnProfile(session);
+  if (!name) session.overlays.open(NameDialog, {});
+  else if (skippedLink) session.overlays.toast(`You are already signed in as ${name}.`);
 }
 
 function Layout() {
@@ -77,15 +78,17 @@ function Layout() {
     }
   }, [route.room, isHome, loaded]);
   useEffect(() => {
-    const scope = (host.ownsPage ? document : element.current) as EventTarget;
+    // The element's keys end at its shadow root, so the document gets only those that are pressed outside.
+    const scopes = [element.current?.getRootNode(), host.ownsPage ? document : undefined];
+    const listening = new AbortController();
     const onKeyDown = (event: Event) => {
       const { key, ctrlKey, metaKey } = event as KeyboardEvent;
       if (host.room || !(ctrlKey || metaKey) || key?.toLowerCase() !== "k") return;
       event.preventDefault();
       overlays.open(Switcher, {});
     };
-    scope.addEventListener("keydown", onKeyDown);
-    return () => scope.removeEventListener("keydown", onKeyDown);
+    for (const scope of scopes) scope?.addEventListener("keydown", onKeyDown, { signal: listening.signal });
+    return () => listening.abort();
   }, [host]);
 
   const waiting = error ? <Failure error={error} retry={() => session.conversations.refresh()} /> : <Loading />;

@@ -1,19 +1,8 @@
 // A page on another origin embeds one room.
 import assert from "node:assert/strict";
-import { once } from "node:events";
-import { createServer } from "node:http";
 import { test } from "node:test";
-import { channel, click, composer, eventually, message, profile, program, say, tokenOf, urls, user } from "./support.js";
-
-/** Serves a page, and the user's token as a site's back end would. */
-async function site(t, page, token) {
-  const server = createServer((request, response) => response.setHeader("Content-Type", "text/html").end(request.url === "/token" ? token : page));
-  await once(server.listen(0, "127.0.0.1"), "listening");
-  t.after(() => server.close().closeAllConnections());
-  const tab = await (await profile(t)).newPage();
-  await tab.goto(`http://localhost:${server.address().port}/`);
-  return tab;
-}
+import { site } from "./site.js";
+import { channel, click, composer, eventually, message, program, say, tokenOf, urls, user } from "./support.js";
 
 test("ten lines embed a room, and the styles of the page and the element stay apart", async (t) => {
   const [dee, eli] = [await user("Dee"), await user("Eli")];

@@ -35,15 +35,13 @@ test("a provider signs a visitor in, who then sees the linked message", async (t
 });
 
 test("a stranger is refused, and joins with an invitation that outlasts a failed attempt", async (t) => {
-  const context = await profile(t, PHONE);
-  const page = await context.newPage();
+  const page = await (await profile(t, PHONE)).newPage();
   await page.goto(`${urls[0]}/chat/`);
   await signInAt(page, "ida");
   await page.getByRole("alert").getByText("is not a member of this chat").waitFor();
   await inspect(page, "provider-not-invited");
 
-  // The provider would otherwise remember the login.
-  await context.clearCookies();
+  // The provider remembers the refused login, and must ask again.
   await page.goto(`${urls[0]}/chat/#sign-in=${await linkFor()}`);
   await page.getByRole("heading", { name: "Welcome" }).waitFor();
   await inspect(page, "provider-invitation");

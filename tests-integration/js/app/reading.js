@@ -65,6 +65,7 @@ function recordNotifications() {
     constructor(title, { body }) {
       localStorage.setItem(`shown ${crypto.randomUUID()}`, `${title}: ${body}`);
     }
+    close() {}
   };
 }
 

@@ -1,3 +1,4 @@
+import { undoAll } from "@peerlink/ui/store.ts";
 import type { Tab } from "../model/tab.ts";
 
 function listen<K extends keyof WindowEventMap>(type: K, listener: (event: WindowEventMap[K]) => void) {
@@ -9,8 +10,16 @@ export const browserTab: Tab = {
   get url() {
     return new URL(location.href);
   },
-  rewrite: (url, entry) => (entry === "push" ? history.pushState(null, "", url) : history.replaceState(null, "", url)),
+  get owner() {
+    return history.state?.owner;
+  },
+  rewrite: (url, entry, owner) => history[entry === "push" ? "pushState" : "replaceState"]({ owner }, "", url),
   visit: (url, entry) => (entry === "push" ? location.assign(url) : location.replace(url)),
   onFragmentChange: (listener) => listen("hashchange", listener),
-  onStorageChange: (listener) => listen("storage", ({ key }) => listener(key)),
+  onStorageChange: (listener) =>
+    undoAll([
+      listen("storage", ({ key }) => listener(key)),
+      // A page that Back has taken from the browser's cache has missed the changes.
+      listen("pageshow", ({ persisted }) => persisted && listener(null)),
+    ]),
 };

@@ -9,6 +9,7 @@ import { useEffect, useMemo, useRef } from "preact/hooks";
 import { useChat } from "../context.ts";
 import type { Account } from "../model/account.ts";
 import { linkDevice, listDevices, signOutDevice } from "../model/devices.ts";
+import { SignOutButton, signOutWarning } from "./sign-out.tsx";
 
 const CHECK_MS = 2_000;
 
@@ -17,15 +18,12 @@ export function Devices({ account }: { account: Account }) {
 
   const list = usePoll(() => listDevices(session), [useStore(overlays).dialogs.length]);
   const hasProvider = list.data?.some(({ method }) => method === "provider");
-  const warning = hasProvider
-    ? "Your drafts and unsent messages on this device are deleted."
-    : "To come back, you need a new sign-in link. Your drafts and unsent messages on this device are deleted.";
-  const ask = (title: string, everywhere: boolean) => () =>
+  const askEverywhere = () =>
     overlays.open(ConfirmDialog, {
-      title,
-      warning,
+      title: "Sign out on all devices?",
+      warning: signOutWarning(hasProvider),
       verb: "Sign out",
-      action: () => account.signOut(session, everywhere),
+      action: () => account.signOutEverywhere(),
     });
   const entry = ({ id, label, created_at, current }: SignIn) => (
     <li key={id}>
@@ -62,14 +60,11 @@ export function Devices({ account }: { account: Account }) {
       )}
       <div class="row end divided">
         {list.data && list.data.length > 1 && (
-          <button class="button" onClick={ask("Sign out on all devices?", true)}>
+          <button class="button" onClick={askEverywhere}>
             Sign out everywhere
           </button>
         )}
-        <button class="button" onClick={ask("Sign out on this device?", false)}>
-          <Icon name="leave" />
-          Sign out
-        </button>
+        <SignOutButton account={account} hasProvider={hasProvider} />
       </div>
     </>
   );

@@ -1,7 +1,11 @@
 // Dialogs whose code is loaded when they are first opened. Import them from here, and not from their own modules.
+import { usePoll } from "@peerlink/ui/hooks.ts";
+import { Empty, Loading } from "@peerlink/ui/states.tsx";
 import type { FunctionComponent } from "preact";
 import { useLayoutEffect, useState } from "preact/hooks";
 import { useChat } from "../context.ts";
+import { Link } from "../ui/link.tsx";
+import { OfflineSettingsDialog } from "./sign-out.tsx";
 
 const loadRare = () => import("./rare.ts");
 const loadEmoji = () => import("./emoji-picker.tsx");
@@ -12,7 +16,26 @@ export const EmojiPicker = onDemand(async () => (await loadEmoji()).EmojiPicker)
 export const InviteDialog = onDemand(async () => (await loadRare()).InviteDialog);
 export const MembersDialog = onDemand(async () => (await loadRare()).MembersDialog);
 export const NameDialog = onDemand(async () => (await loadRare()).NameDialog);
-export const SettingsDialog = onDemand(async () => (await loadRare()).SettingsDialog);
+export const SettingsDialog = onDemand(() =>
+  loadRare().then(
+    ({ SettingsDialog }) => SettingsDialog,
+    () => OfflineSettingsDialog,
+  ),
+);
+
+export function SearchView(props: { query?: string; within?: string }) {
+  const { data: rare, error } = usePoll(loadRare, []);
+  if (rare) return <rare.SearchView {...props} />;
+  if (!error) return <Loading />;
+  return (
+    <Empty icon="alert" title="The search could not be loaded">
+      <p>Check your connection, and reload the page.</p>
+      <Link class="button" to={{}}>
+        Back
+      </Link>
+    </Empty>
+  );
+}
 
 export function preloadDialogs() {
   void Promise.allSettled([loadRare(), loadEmoji()]);

@@ -3,9 +3,9 @@ import { Saved } from "@peerlink/ui/saved.ts";
 import { Store, undoAll } from "@peerlink/ui/store.ts";
 import { HttpApi, newSignInKey, SignInApi, signInSecret, withoutSignIn } from "peerlink";
 import type { Site } from "./connection.ts";
-import type { ChatSession } from "./session.ts";
 import { forgetUser } from "./storage.ts";
 import type { Tab } from "./tab.ts";
+import { dropForeignRoute } from "./user-tab.ts";
 import { explaining } from "./words.ts";
 
 /** The cluster that last accepted a credential, and its issuers at that time. */
@@ -28,6 +28,7 @@ export interface OpenedLink {
 }
 
 const STORAGE_KEY = "chat.account";
+const REVOCATION_RETRY_MS = 10_000;
 const REFUSALS = ["BAD_TOKEN", "WRONG_KEY"];
 const PROVIDER_WORDS = {
   BAD_SIGN_IN: "The sign-in took too long or was interrupted. Try again.",
@@ -43,6 +44,8 @@ export class Account extends Store {
   error: unknown;
   /** True while a return from the provider is being checked. */
   finishing = false;
+  /** Set when a link was of no use to the member who opened it. The chat says so, and clears it. */
+  skippedLink = false;
   /** The token that was last refused, but not by the cluster that issued it. */
   #stranded: string | undefined;
   #site;
@@ -51,22 +54,31 @@ export class Account extends Store {
    * The link leaves the address at once, and waits here for the click. With its key, a reload can repeat the request.
    */
   #link = new Saved<OpenedLink | undefined>("sessionStorage", "chat.link", undefined);
-  /** What the user wanted to see before the provider's page. It also outlasts a refusal there. */
+  /** What the user wanted to see before the provider's page. */
   #destination = new Saved("sessionStorage", "chat.destination", "");
+  /** The user whose sign-in has ended without a sign-out. The drafts stay until someone else signs in. */
+  #absent = new Saved<string | undefined>("localStorage", "chat.absent", undefined);
+  /** Whether the provider may remember someone who has signed out here, or was refused. */
+  #wasUsed = new Saved("localStorage", "chat.was-used", false);
   #tab;
-  /** Stops listening to the tab. */
-  readonly close: () => void;
+  #stopListening;
+  #closed = false;
 
   constructor(site: Site, tab: Tab) {
     super();
     this.#site = site;
     this.#tab = tab;
-    this.close = undoAll([
-      tab.onStorageChange((key) => (key === null || key === `peerlink.${STORAGE_KEY}`) && this.changed()),
-      tab.onFragmentChange(() => this.#takeLink()),
+    this.#stopListening = undoAll([
+      tab.onStorageChange((key) => (key === null || key === `peerlink.${STORAGE_KEY}`) && this.#userChanged()),
+      tab.onFragmentChange(() => this.#readAddress()),
     ]);
-    this.#takeLink();
+    this.#readAddress();
     if (tab.url.searchParams.has("state")) void this.#finish();
+  }
+
+  close() {
+    this.#closed = true;
+    this.#stopListening();
   }
 
   get credential() {
@@ -82,27 +94,43 @@ export class Account extends Store {
     return this.#link.value;
   }
 
+  /** Whether the browser should hold this user's drafts and unsent messages. */
+  keepsDataOf(user: string) {
+    return user === this.credential?.name || user === this.#absent.value;
+  }
+
   /** Returns the issuers whose users can sign in here. */
   async methods() {
     return (await (await this.#api()).methods()).issuers;
   }
 
   /**
-   * Returns whom a link signs in. A link for new users is also an invitation to sign in through its issuer's provider.
+   * Checks the stored sign-in, and then the open link. Returns whom the link signs in, and `current` if someone is
+   * signed in now. It drops the link and returns nothing if that member has no use for it.
    */
-  async previewLink(secret: string) {
-    const preview = await (await this.#api()).previewLink(secret);
-    const provider = preview.name
-      ? undefined
-      : (await this.methods()).find(({ issuer }) => issuer === preview.issuer)?.provider;
-    return { ...preview, provider };
+  async judgeLink() {
+    const { secret, attempted } = this.link as OpenedLink;
+    const { credential } = this;
+    const current = credential && !(await this.#refusalOf(credential.token)) ? credential.name : undefined;
+    try {
+      const preview = await this.#preview(secret);
+      // An invitation would give a member a second account, in place of the first.
+      if (!current || (preview.name && preview.name !== current)) return { ...preview, current };
+    } catch (error) {
+      // After a click, the link may be used although its answer is still to be fetched.
+      if (!current || attempted || detailsOf(error).code !== "BAD_SIGN_IN") throw error;
+    }
+    if (this.link?.secret === secret) {
+      this.skippedLink = true;
+      this.dropLink();
+    }
+    return undefined;
   }
 
   async redeemLink(displayName?: string) {
     const link = this.link as OpenedLink;
     this.#link.value = { ...link, attempted: true, displayName };
-    await this.#enter(await (await this.#api()).redeemLink(link.secret, { displayName, idempotencyKey: link.key }));
-    this.dropLink();
+    this.#enter(await (await this.#api()).redeemLink(link.secret, { displayName, idempotencyKey: link.key }));
   }
 
   dropLink() {
@@ -113,19 +141,28 @@ export class Account extends Store {
 
   /** @param invitation the secret of a link for new users */
   async startWithProvider(issuer: string, invitation?: string) {
-    this.#destination.value = this.#tab.url.hash;
-    const { url } = await (await this.#api()).start(issuer, { invitation });
+    this.#destination.value = this.#tab.url.hash || this.#destination.value;
+    const chooseAccount = this.#wasUsed.value || this.credential !== undefined;
+    const { url } = await (await this.#api()).start(issuer, { invitation, chooseAccount });
+    this.#wasUsed.value = true;
+    // This entry of the history belongs to nobody, so it would show the destination to the next user.
+    this.#tab.rewrite(this.#tab.url.pathname, "replace");
     this.#tab.visit(url, "push");
   }
 
-  /** Signs out through the session, which knows a router that works. */
-  async signOut({ http: { signIns } }: ChatSession, everywhere: boolean) {
-    const credential = this.credential as Credential;
-    await (everywhere ? signIns.endAll() : signIns.signOut());
-    this.#leave(undefined);
-    this.#tab.rewrite(this.#tab.url.pathname, "replace");
-    // The session saves its unsent messages when it closes.
-    setTimeout(() => forgetUser(credential.name), 500);
+  /** Signs out on this device at once, whether or not the routers can be told. */
+  signOut() {
+    const { credential } = this;
+    if (!credential) return;
+    this.#leave(credential.name, undefined);
+    void this.#revoke(credential.token);
+  }
+
+  /** Ends all of the user's sign-ins. It needs the routers, and changes nothing if it fails. */
+  async signOutEverywhere() {
+    const { name, token } = this.credential as Credential;
+    await (await this.#http(token)).signIns.endAll();
+    this.#leave(name, undefined);
   }
 
   /** Notes which cluster has accepted the sign-in. */
@@ -134,7 +171,7 @@ export class Account extends Store {
     try {
       const home = await this.#readHome(token);
       const credential = this.credential;
-      if (!home.refuses && credential?.token === token) {
+      if (!home.refusal && credential?.token === token) {
         this.#credential.value = { ...credential, home: { history: home.history, issuers: home.issuers } };
       }
     } catch {
@@ -143,15 +180,17 @@ export class Account extends Store {
   }
 
   /**
-   * Forgets a refused sign-in if its own cluster has ended it. The drafts stay for the user's next sign-in. Any other
-   * cluster, or one that lacks the issuer, is an operator's slip, after whose repair the token works again.
+   * Forgets a refused sign-in if its own cluster has ended it. Any other cluster, or one that lacks the issuer, is an
+   * operator's slip, after whose repair the token works again.
    */
   async refused(token: string, error: unknown) {
     const now = await this.#readHome(token).catch(() => undefined);
-    if (this.credential?.token !== token || !now?.refuses) return;
-    const { home } = this.credential;
+    if (this.credential?.token !== token || !now?.refusal) return;
+    const { name, home } = this.credential;
+    if (detailsOf(now.refusal).erased) return this.#leave(name, now.refusal);
     if (home?.history && home.history === now.history && home.issuers.every((issuer) => now.issuers.includes(issuer))) {
-      return this.#leave(error);
+      this.#absent.value = name;
+      return this.#store(undefined, error);
     }
     this.#stranded = token;
     this.changed();
@@ -160,35 +199,80 @@ export class Account extends Store {
   /** The cluster may have been exchanged since it accepted or refused the token, so the token is presented again. */
   async #readHome(token: string) {
     const { history, issuers } = await (await this.#api()).methods();
-    const refuses = await new HttpApi({ url: await this.#site.urls(), token }).me().then(
-      () => false,
-      (error) => isRefusal(error) || Promise.reject(error),
-    );
-    return { history, issuers: issuers.map(({ issuer }) => issuer), refuses };
+    return { history, issuers: issuers.map(({ issuer }) => issuer), refusal: await this.#refusalOf(token) };
+  }
+
+  /** Returns the routers' error if they do not accept the token. A suspended user's token is still good. */
+  async #refusalOf(token: string) {
+    try {
+      await (await this.#http(token)).me();
+    } catch (error) {
+      if (isRefusal(error)) return error;
+      if (detailsOf(error).code !== "SUSPENDED") throw error;
+    }
+    return undefined;
+  }
+
+  /** A link for new users is also an invitation to sign in through its issuer's provider. */
+  async #preview(secret: string) {
+    const preview = await (await this.#api()).previewLink(secret);
+    const provider = preview.name
+      ? undefined
+      : (await this.methods()).find(({ issuer }) => issuer === preview.issuer)?.provider;
+    return { ...preview, provider };
   }
 
   async #api() {
     return new SignInApi({ url: await this.#site.urls() });
   }
 
-  #leave(error: unknown) {
-    this.#credential.value = undefined;
-    this.error = error;
-    this.changed();
+  async #http(token: string) {
+    return new HttpApi({ url: await this.#site.urls(), token });
   }
 
-  async #enter({ name, token }: Credential) {
-    const former = this.credential;
-    this.#credential.value = { name, token };
-    this.error = undefined;
-    this.changed();
-    // A sign-in whose token this browser has forgotten would stay in its user's list.
-    if (former && former.token !== token) {
-      new HttpApi({ url: await this.#site.urls(), token: former.token }).signIns.signOut().catch(() => {});
+  /**
+   * Ends a sign-in that this browser has forgotten, because it would stay in its user's list. The token waits only in
+   * memory, where the next user cannot find it.
+   */
+  async #revoke(token: string) {
+    try {
+      await (await this.#http(token)).signIns.signOut();
+    } catch {
+      setTimeout(() => this.#closed || this.#revoke(token), REVOCATION_RETRY_MS);
     }
   }
 
-  #takeLink() {
+  /** @param error why the user must leave */
+  #leave(user: string, error: unknown) {
+    this.#absent.value = undefined;
+    this.#store(undefined, error);
+    void forgetUser(user);
+  }
+
+  #enter({ name, token }: Credential) {
+    const former = this.credential;
+    const formerUser = former?.name ?? this.#absent.value;
+    this.#link.value = undefined;
+    this.#absent.value = undefined;
+    this.#store({ name, token }, undefined);
+    if (former && former.token !== token) void this.#revoke(former.token);
+    if (formerUser && formerUser !== name) void forgetUser(formerUser);
+  }
+
+  #store(credential: Credential | undefined, error: unknown) {
+    this.#wasUsed.value = true;
+    this.#credential.value = credential;
+    this.error = error;
+    this.#userChanged();
+  }
+
+  #userChanged() {
+    dropForeignRoute(this.#tab, this.credential?.name);
+    this.changed();
+  }
+
+  #readAddress() {
+    dropForeignRoute(this.#tab, this.credential?.name);
     const secret = signInSecret(this.#tab.url.href);
     if (!secret) return;
     if (this.link?.secret !== secret) this.#link.value = { secret, key: newSignInKey() };
@@ -201,13 +285,11 @@ export class Account extends Store {
     const returned = this.#tab.url.href;
     this.#tab.rewrite(withoutSignIn(returned), "replace");
     if (this.#destination.value) this.#tab.visit(this.#destination.value, "replace");
+    this.#destination.value = "";
     this.finishing = true;
     try {
       const signIn = await (await this.#api()).finish(returned).catch(explaining(PROVIDER_WORDS));
-      if (signIn) {
-        await this.#enter(signIn);
-        this.#link.value = undefined;
-      }
+      if (signIn) this.#enter(signIn);
     } catch (error) {
       this.error = error;
     }

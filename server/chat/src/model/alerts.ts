@@ -27,6 +27,8 @@ export interface Alert {
 }
 
 interface AlertSink {
+  /** The only room to announce. */
+  room?: string;
   /** While this is false, new messages are passed over. */
   isWanted(): boolean;
   show(alert: Alert): Promise<void>;
@@ -43,6 +45,7 @@ export class Alerts {
 
   #timer: ReturnType<typeof setTimeout> | undefined;
   #unsubscribe;
+  #closed = false;
 
   constructor(session: ChatSession, sink: AlertSink) {
     this.#session = session;
@@ -53,6 +56,7 @@ export class Alerts {
   }
 
   close() {
+    this.#closed = true;
     clearTimeout(this.#timer);
     this.#unsubscribe();
   }
@@ -97,7 +101,8 @@ export class Alerts {
     const sources = this.#sources();
     this.#checked = new Map(sources.map(({ key, last }) => [key, Math.max(last, before.get(key) ?? 0)]));
     if (!this.#sink.isWanted()) return;
-    for (const source of sources) {
+    const { room } = this.#sink;
+    for (const source of sources.filter(({ name }) => !room || name === room)) {
       const after = Math.max(before.get(source.key) ?? 0, source.firstUnread - 1);
       if (source.count > 0 && source.last > after) this.#announce(source, after).catch(() => {});
     }
@@ -123,6 +128,7 @@ export class Alerts {
       .slice(-SHOWN_PER_SOURCE_MAX);
     await people.load(messages.map(({ sender }) => sender));
     for (const message of messages) {
+      if (this.#closed) return;
       const author = people.nameOf(message.sender);
       const room = this.#session.titleOf(name);
       const title = room === author ? author : `${author} in ${room}`;

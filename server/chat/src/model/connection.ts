@@ -12,6 +12,7 @@ interface Info {
 type ConnectionOptions = Omit<SessionOptions, "urls" | "onEnded" | "onObstacle">;
 
 const RETRY_MS = 2_000;
+const REFUSED_RETRY_MS = 10_000;
 /** The routers' default, for as long as they have not told their limit. */
 const BODY_BYTES_DEFAULT = 256 * 1024;
 
@@ -38,49 +39,76 @@ export class Site {
   }
 }
 
-/** Opens a session, and keeps trying while the cause of a failure is temporary. */
+/** Keeps a session open. It also tries again after a refusal, because a suspension or an operator's slip can end. */
 export class Connection extends Store {
   session: ChatSession | undefined;
   /** Why there is no session yet, or no longer. */
   error: unknown;
   /** The routers have refused or ended the session. */
   ended = false;
-  #closed = false;
+  readonly #site;
+  readonly #options;
+  #attempt = new AbortController();
+  #timer: ReturnType<typeof setTimeout> | undefined;
+  /** Resolves once the previous session has stopped. */
+  #stopped: Promise<void> | undefined;
 
-  constructor(site: Site, options: ConnectionOptions) {
+  /** @param options returns those of one attempt. The signal aborts when that attempt, or its session, has ended. */
+  constructor(site: Site, options: (signal: AbortSignal) => ConnectionOptions) {
     super();
-    void this.#open(site, options);
+    this.#site = site;
+    this.#options = options;
+    void this.#open();
   }
 
-  close() {
-    this.#closed = true;
-    this.session?.close();
+  /** Resolves once the session no longer writes to the browser's storage. */
+  async close() {
+    this.#stop();
+    await this.#stopped;
   }
 
-  async #open(site: Site, options: ConnectionOptions) {
-    const onEnded = (error: unknown) => this.#fail(error, true);
-    while (!this.#closed && !this.ended) {
-      try {
-        const session = await openSession({
-          ...options,
-          urls: await site.urls(),
-          onEnded,
-          onObstacle: (error) => this.#fail(error, false),
-        });
-        if (this.#closed) return session.close();
-        this.session = session;
-        this.error = undefined;
-        return this.changed();
-      } catch (error) {
-        this.#fail(error, !isTemporary(error) && detailsOf(error).category !== "UNAVAILABLE");
-        await new Promise((resolve) => setTimeout(resolve, RETRY_MS));
-      }
+  /** Tries again at once. */
+  retry = () => {
+    this.#stop();
+    this.#report(undefined, false);
+    void this.#open();
+  };
+
+  /** Ends the session or the attempt, and schedules the next one. */
+  end(error: unknown) {
+    const { code, category } = detailsOf(error);
+    const ended = !isTemporary(error) && category !== "UNAVAILABLE" && code !== "CLUSTER_CHANGED";
+    this.#stop();
+    this.#report(error, ended);
+    this.#timer = setTimeout(() => this.#open(), ended ? REFUSED_RETRY_MS : RETRY_MS);
+  }
+
+  async #open() {
+    this.#attempt = new AbortController();
+    const { signal } = this.#attempt;
+    const onEnded = (error: unknown) => signal.aborted || this.end(error);
+    // The previous refusal stays on the screen while it is being checked again.
+    const onObstacle = (error: unknown) => signal.aborted || this.ended || this.#report(error, false);
+    try {
+      const urls = await this.#site.urls();
+      const session = await openSession({ ...this.#options(signal), urls, onEnded, onObstacle }, signal);
+      if (signal.aborted) return session.close();
+      this.session = session;
+      this.#report(undefined, false);
+    } catch (error) {
+      onEnded(error);
     }
   }
 
-  #fail(error: unknown, ended: boolean) {
-    if (ended) this.session?.close();
-    if (ended) this.session = undefined;
+  #stop() {
+    this.#attempt.abort();
+    clearTimeout(this.#timer);
+    this.session?.close();
+    this.#stopped = this.session?.client.close() ?? this.#stopped;
+    this.session = undefined;
+  }
+
+  #report(error: unknown, ended: boolean) {
     this.error = error;
     this.ended = ended;
     this.changed();

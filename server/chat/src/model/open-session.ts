@@ -3,8 +3,11 @@ import { connect } from "peerlink";
 import { ChatSession, type SessionOptions } from "./session.ts";
 import { UserStorage } from "./storage.ts";
 
-/** Connects a user, and passes the connection's events to the session. */
-export async function openSession(options: SessionOptions) {
+/**
+ * Connects a user, and passes the connection's events to the session.
+ * @param signal abandons the attempt, so that a late connection touches neither the address nor the storage
+ */
+export async function openSession(options: SessionOptions, signal?: AbortSignal) {
   const { urls, token, functions, onEnded, onObstacle } = options;
   let session: ChatSession | undefined = undefined;
   const client = await connect({
@@ -23,6 +26,8 @@ export async function openSession(options: SessionOptions) {
       else if (!isTemporary(error)) session.onFailure(error);
     },
   });
+  if (signal?.aborted) await client.close();
+  signal?.throwIfAborted();
   session = new ChatSession(client, await UserStorage.open(client, functions), options);
   return session;
 }

@@ -49,7 +49,7 @@ const BY_CODE: Record<string, string> = {
   RATE_LIMITED: "That was too much at once. Wait a moment, and try again.",
   TOO_MANY_SESSIONS: "The chat is open in too many tabs or devices. Close one of them.",
   OUTCOME_UNKNOWN: "The connection broke, so this may or may not have worked. Check before you try again.",
-  CLUSTER_CHANGED: "The chat was restored from a backup. Reload this page.",
+  CLUSTER_CHANGED: "The chat was restored from a backup. One moment, please.",
 };
 
 const BY_CATEGORY: Record<string, string> = {
@@ -67,7 +67,8 @@ export class Refusal extends Error {}
 
 /** Returns the sentence that a member sees for an error. */
 export function inPlainWords(error: unknown) {
-  const { code = "", category = "", message, retryAfterMs = 0 } = detailsOf(error);
+  const { code = "", category = "", message, retryAfterMs = 0, erased } = detailsOf(error);
+  if (erased) return "Your account has been deleted. To join again, ask the person who runs this chat.";
   // The page's own `send` and `edit` functions refuse with FAILED, and in their own words.
   if (error instanceof Refusal || code === "FAILED") return String(message);
   if (code === "RATE_LIMITED" && retryAfterMs > MINUTE_MS) {

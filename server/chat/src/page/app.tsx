@@ -3,35 +3,28 @@ import { describe, detailsOf } from "@peerlink/ui/errors.ts";
 import { useOwned, useStore } from "@peerlink/ui/hooks.ts";
 import { Saved } from "@peerlink/ui/saved.ts";
 import { Empty, Loading } from "@peerlink/ui/states.tsx";
-import { useEffect, useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
+import type { ComponentChildren } from "preact";
+import { useEffect, useLayoutEffect, useMemo, useState } from "preact/hooks";
+import { closeWorkerNotifications } from "../browser/notifier.ts";
 import { browserTab } from "../browser/tab.ts";
 import type { Host } from "../context.ts";
+import { SignOutButton } from "../dialogs/sign-out.tsx";
 import { Account, isRefusal } from "../model/account.ts";
-import { Connection, type Site } from "../model/connection.ts";
-import type { ChatSession, SessionOptions } from "../model/session.ts";
+import { AccountConnection } from "../model/account-connection.ts";
+import type { Site } from "../model/connection.ts";
+import type { Embedding } from "../model/embedding.ts";
 import { Shell } from "../shell.tsx";
 import { Card, LinkScreen, SignInScreen } from "./welcome.tsx";
 
-const REFUSED_RETRY_MS = 10_000;
 const savedTheme = new Saved("localStorage", "chat.theme", "");
 
 export function SignInApp({ site, onTheme }: { site: Site; onTheme: (theme: string) => void }) {
   const account = useStore(useOwned(() => new Account(site, browserTab), [site]));
-  const token = account.credential?.token;
-  const [attempts, setAttempts] = useState(0);
-  const connection = useStore(
-    useOwned(() => (token ? new Connection(site, { token, tab: browserTab }) : undefined), [site, token, attempts]),
-  );
+  const connection = useStore(useOwned(() => new AccountConnection(site, account, browserTab), [account])).current;
   const session = connection?.session;
   useStore(session?.people);
-  const refused = connection?.ended && isRefusal(connection.error);
-  useEffect(() => void (token && session && account.accepted(token)), [session]);
-  useEffect(() => {
-    if (!token || !refused) return undefined;
-    void account.refused(token, connection.error);
-    const timer = setTimeout(() => setAttempts(attempts + 1), REFUSED_RETRY_MS);
-    return () => clearTimeout(timer);
-  }, [connection, refused]);
+  const user = account.credential?.name;
+  useEffect(() => void closeWorkerNotifications((each) => !user || each !== user), [user]);
 
   const [theme, setTheme] = useState(savedTheme.value);
   useLayoutEffect(() => onTheme((savedTheme.value = theme)), [theme]);
@@ -53,17 +46,24 @@ export function SignInApp({ site, onTheme }: { site: Site; onTheme: (theme: stri
       />
     );
   }
-  if (!connection || (account.isStranded && !session && (refused || !connection.ended))) {
-    return <SignInScreen account={account} />;
+  if (shell) return shell;
+  const refused = connection?.ended && isRefusal(connection.error);
+  if (!connection || (account.isStranded && (refused || !connection.ended))) return <SignInScreen account={account} />;
+  if (refused || !connection.ended) {
+    return (
+      <Connecting error={refused ? undefined : connection.error}>
+        {connection.error !== undefined && <SignOutButton account={account} />}
+      </Connecting>
+    );
   }
-  if (refused) return <Connecting error={undefined} />;
-  if (!connection.ended) return shell ?? <Connecting error={connection.error} />;
   return (
     <Card title="The chat has stopped">
       <p role="alert">{describe(connection.error)}</p>
-      <button class="button primary large" onClick={() => setAttempts(attempts + 1)}>
+      <p class="muted">This page keeps trying, and opens the chat as soon as it can.</p>
+      <button class="button primary large" onClick={connection.retry}>
         Try again
       </button>
+      <SignOutButton account={account} />
     </Card>
   );
 }
@@ -73,41 +73,33 @@ function showStatus(unread: number, place: string) {
   navigator.setAppBadge?.(unread).catch(() => {});
 }
 
-export function EmbeddedApp({
-  site,
-  host,
-  token,
-  functions,
-}: { site: Site; host: Host } & Pick<SessionOptions, "token" | "functions">) {
-  const last = useRef<ChatSession | undefined>(undefined);
-  const [attempts, setAttempts] = useState(0);
-  const connect = () => {
-    const resume = last.current && { name: last.current.name, route: last.current.navigation.route };
-    return new Connection(site, { token, functions, resume });
-  };
-  const { session, error, ended } = useStore(useOwned(connect, [site, token, attempts]));
-  last.current = session ?? last.current;
-  // The route belongs to the room that the element showed.
-  useLayoutEffect(() => () => last.current?.navigation.go({}), [host.room]);
+export function EmbeddedApp({ embedding, host }: { embedding: Embedding; host: Host }) {
+  const { connection } = useStore(embedding);
+  const { session, error } = connection ?? {};
   // The user's sentence names no cause, so the page's developer gets the error here.
   useEffect(() => void (error && console.warn("peerlink-chat:", error)), [detailsOf(error).code]);
+  useEffect(() => session && (() => host.onStatus?.(0, "")), [session]);
+  if (!connection) return null;
   if (session) return <Shell key={session} session={session} host={host} />;
-  if (!ended) return <Connecting error={error} />;
+  if (!connection.ended) return <Connecting error={error} />;
   return (
     <Empty icon="alert" title="The chat has stopped">
       <p role="alert">{describe(error)}</p>
-      <button class="button" onClick={() => setAttempts(attempts + 1)}>
+      <button class="button" onClick={connection.retry}>
         Try again
       </button>
     </Empty>
   );
 }
 
-function Connecting({ error }: { error: unknown }) {
+function Connecting({ error, children }: { error: unknown; children?: ComponentChildren }) {
   return (
-    <div class="loading" role="status">
+    <div class="loading">
       <span class="spinner" />
-      <p class="muted">{error ? describe(error) : "Connecting…"}</p>
+      <p class="muted" role="status">
+        {error ? describe(error) : "Connecting…"}
+      </p>
+      {children}
     </div>
   );
 }

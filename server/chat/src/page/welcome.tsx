@@ -6,7 +6,8 @@ import { Icon } from "@peerlink/ui/icon.tsx";
 import { Initials } from "@peerlink/ui/initials.tsx";
 import { ErrorNote, Loading, polled } from "@peerlink/ui/states.tsx";
 import type { ComponentChildren } from "preact";
-import { useEffect } from "preact/hooks";
+import { useEffect, useRef } from "preact/hooks";
+import { SignOutButton } from "../dialogs/sign-out.tsx";
 import type { Account, OpenedLink } from "../model/account.ts";
 
 export function Card({
@@ -70,6 +71,7 @@ export function SignInScreen({ account }: { account: Account }) {
           </>
         );
       })}
+      {account.isStranded && <SignOutButton account={account} />}
     </Card>
   );
 }
@@ -87,15 +89,17 @@ export function LinkScreen({
   link: OpenedLink;
   signedInAs: string | undefined;
 }) {
-  const preview = usePoll(() => account.previewLink(link.secret), []);
+  const preview = usePoll(async () => account.link && account.judgeLink(), [account.credential?.token]);
   const start = useAction((issuer: string) => account.startWithProvider(issuer, link.secret));
   const redeem = useAction((displayName: string | undefined) => account.redeemLink(displayName));
   // The page was reloaded before the answer to its click arrived.
-  useEffect(() => void (link.attempted && redeem.run(link.displayName)), []);
-  const current = account.isStranded ? undefined : account.credential?.name;
-  // A saved sign-in may no longer work, so only an open session makes its user's link unnecessary.
-  const isOwn = signedInAs !== undefined && preview.data?.name === current;
-  useEffect(() => void (isOwn && !redeem.busy && account.dropLink()), [isOwn]);
+  const mustRepeat = useRef(link.attempted);
+  useEffect(() => {
+    if (!mustRepeat.current || !(preview.data || preview.error)) return;
+    mustRepeat.current = false;
+    void redeem.run(link.displayName);
+  }, [preview.data, preview.error]);
+  const current = preview.data ? preview.data.current : signedInAs;
 
   const stay = (
     <button type="button" class="button large" onClick={() => account.dropLink()}>
@@ -144,7 +148,7 @@ export function LinkScreen({
       emblem={displayName ? <Initials name={displayName} seed={name ?? ""} size="large" /> : undefined}
     >
       <form class="stack" onSubmit={(event: SubmitEvent) => redeem.run(fieldsOf(event).name || undefined)}>
-        {current && name !== current && (
+        {current && (
           <p class="note">
             This link is for another account. If you continue,{" "}
             {signedInAs ? (
@@ -185,6 +189,12 @@ export function LinkScreen({
           )}
         </button>
         {current && stay}
+        {!name && (
+          <p class="muted small">
+            Already a member? Joining again gives you a second account.{" "}
+            {provider ? `Continue with ${provider}, or ask` : "Ask"} the person who runs this chat for your own link.
+          </p>
+        )}
       </form>
     </Card>
   );

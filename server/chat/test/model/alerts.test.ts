@@ -32,3 +32,24 @@ test("a new direct message raises one alert, and what was unread before raises n
     { title: "Ann", body: "new", tag: "ann~me/2", route: { room: "ann", thread: undefined, at: 2 } },
   ]);
 });
+
+test("an element for one room announces no other", async (t) => {
+  serve(t, {
+    "GET /v1/conversations/ann/messages": { messages: [stored("ann~me/1", { text: "here" })] },
+    "GET /v1/conversations/ben/messages": { messages: [stored("ben~me/1", { text: "elsewhere", sender: "ben" })] },
+  });
+  const { session, conversations } = sessionOf(t);
+  const unread = { unread: 1, firstUnread: 1, lastMessage: { sequence: 1 } as MessagePreview };
+  const shown: string[] = [];
+  t.mock.timers.enable({ apis: ["setTimeout"] });
+  const show = async ({ body }: Alert) => void shown.push(body);
+  const alerts = new Alerts(session, { room: "ann", isWanted: () => true, show });
+  t.after(() => alerts.close());
+
+  conversations.set(direct("ann", { displayName: "Ann", ...unread }), direct("ben", { displayName: "Ben", ...unread }));
+  t.mock.timers.tick(1_000);
+  t.mock.timers.reset();
+  await settle();
+
+  assert.deepEqual(shown, ["here"]);
+});

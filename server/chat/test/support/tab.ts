@@ -3,7 +3,9 @@ import type { Tab } from "../../src/model/tab.ts";
 /** A tab whose history is a list. */
 export class FakeTab implements Tab {
   entries: string[];
+  #owners: (string | undefined)[] = [undefined];
   #listeners = new Set<() => void>();
+  #storageListeners = new Set<(key: string | null) => void>();
 
   constructor(fragment = "") {
     this.entries = [`https://chat.example.com/chat/${fragment}`];
@@ -13,10 +15,20 @@ export class FakeTab implements Tab {
     return new URL(this.entries[this.entries.length - 1]);
   }
 
-  rewrite(url: string, entry: "push" | "replace") {
+  get owner() {
+    return this.#owners.at(-1);
+  }
+
+  rewrite(url: string, entry: "push" | "replace", owner?: string) {
     const { href } = new URL(url, this.url);
-    if (entry === "replace") this.entries.pop();
+    if (entry === "replace") this.#pop();
     this.entries.push(href);
+    this.#owners.push(owner);
+  }
+
+  back() {
+    this.#pop();
+    this.#listeners.forEach((listener) => listener());
   }
 
   visit(url: string, entry: "push" | "replace") {
@@ -29,7 +41,18 @@ export class FakeTab implements Tab {
     return () => void this.#listeners.delete(listener);
   }
 
-  onStorageChange() {
-    return () => {};
+  onStorageChange(listener: (key: string | null) => void) {
+    this.#storageListeners.add(listener);
+    return () => void this.#storageListeners.delete(listener);
+  }
+
+  /** Reports that another tab has changed the storage. */
+  storageChanged() {
+    this.#storageListeners.forEach((listener) => listener(null));
+  }
+
+  #pop() {
+    this.entries.pop();
+    this.#owners.pop();
   }
 }

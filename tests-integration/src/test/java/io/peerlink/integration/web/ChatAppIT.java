@@ -48,7 +48,7 @@ final class ChatAppIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"signing-in.js", "writing.js", "reading.js", "rooms.js"})
+    @ValueSource(strings = {"signing-in.js", "changing-users.js", "writing.js", "reading.js", "rooms.js"})
     void membersUseEveryPart(String file) throws Exception {
         run(file, Map.of());
     }
