@@ -174,3 +174,19 @@ test("a closed client posts nothing more to the application, whose cookie may be
   const { pending, changes } = JSON.parse(timeline.save());
   assert.deepEqual([...pending, ...changes].map(({ body }) => atob(body)), ["2", "4"]);
 });
+
+test("a timeline adopts each unfinished write of another one once, and can discard it by its key", async (t) => {
+  const refuse = async () => new Response("No.", { status: 422 });
+  const first = await open(t, { send: refuse, edit: refuse });
+  await first.timeline.send("hello");
+  await first.timeline.edit("alice~bob/7", "not in the list");
+  const writes = JSON.parse(JSON.stringify(first.timeline.unfinished));
+  const { timeline, texts } = await open(t);
+
+  timeline.adopt(writes);
+  timeline.adopt(writes);
+  assert.deepEqual(texts(), ["hello"]);
+  assert.deepEqual(timeline.unfinished.map(({ error }) => error), ["FAILED", "FAILED"]);
+  for (const { key } of writes) timeline.discard(key);
+  assert.deepEqual(timeline.unfinished, []);
+});

@@ -33,7 +33,14 @@ export class PendingChanges {
    */
   constructor(host, saved) {
     this.#host = host;
+    this.restore(saved);
+  }
+
+  /** @param {SavedChange[]} saved those that are already here are ignored */
+  restore(saved) {
+    const present = new Set([...this.#entries].map(({ change }) => keyOf(change)));
     for (const { error, ...change } of saved) {
+      if (present.has(keyOf(change))) continue;
       if (error) this.#entries.add({ change, applied: false, error: new PeerLinkError(error.code, error.message, { hint: "correct the change, or discard it" }) });
       // The changes that version 0.5.0 saved have no expiry.
       else void this.#apply({ expiresAt: Date.now() + REPEATABLE_MS, ...change });
@@ -155,6 +162,14 @@ export class PendingChanges {
       if (Object(error).code !== "CLOSED") entry.error = /** @type {PeerLinkError} */ (error);
     }
   }
+}
+
+/**
+ * Returns what identifies a change among the saved ones.
+ * @param {Change} change
+ */
+export function keyOf(change) {
+  return [change.id, change.type, change.expiresAt, "key" in change ? change.key : "version" in change && change.version].join(" ");
 }
 
 /** @param {Change} change */

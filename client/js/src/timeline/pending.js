@@ -62,7 +62,13 @@ export class PendingSends {
    */
   constructor(host, saved) {
     this.#host = host;
+    this.restore(saved);
+  }
+
+  /** @param {SavedSend[]} saved those that are already here are ignored */
+  restore(saved) {
     for (const { error, ...draft } of saved) {
+      if (this.#entries.has(draft.key)) continue;
       const cause = error ? new PeerLinkError(error.code, error.message, { hint: "correct the message, or discard it" }) : outcomeUnknown("the timeline was saved before its outcome");
       this.#put(draft, cause).attempted = INTERRUPTIONS.includes(cause.code);
     }

@@ -6,6 +6,11 @@ import { parseId } from "../messages.js";
  *     changes?: import("./changes.js").SavedChange[]}} SavedState
  */
 
+/**
+ * One send or change that the routers have not accepted. Apart from `key` and `error`, its content is private to the client.
+ * @typedef {{key: string, error?: string, send?: import("./pending.js").SavedSend, change?: import("./changes.js").SavedChange}} UnfinishedWrite
+ */
+
 /** Releases may add fields without changing it. */
 const FORMAT = 1;
 

@@ -5,7 +5,7 @@ import { parseId, toBase64 } from "../messages.js";
 import { checkedSegment, isApart, maxBodyOf, positive } from "../options.js";
 import { reportUnknown } from "../unknown-options.js";
 import { canBeUnread } from "../unread.js";
-import { PendingChanges } from "./changes.js";
+import { keyOf, PendingChanges } from "./changes.js";
 import { OwnMessages } from "./own-messages.js";
 import { PendingSends } from "./pending.js";
 import { HistoryReader } from "./reader.js";
@@ -19,6 +19,7 @@ import { Writer } from "./writer.js";
 /** @import { StoredMessage } from "../results.js" */
 /** @import { PendingMessage } from "./pending.js" */
 
+/** @typedef {import("./saved.js").UnfinishedWrite} UnfinishedWrite */
 /** @typedef {import("./window.js").TimelineMessage | PendingMessage} TimelineItem */
 
 /**
@@ -103,7 +104,7 @@ export class Timeline {
     this.#streams = new SilentStreams(positive("streamSilenceMs", streamSilenceMs), changed);
     this.#observed = new Observed({
       items: () => this.#items(),
-      status: () => [this.loaded, this.hasOlder, this.hasNewer, this.trimmedUpTo, this.error?.code, this.typists, this.anchor, this.#window.hiddenUpTo],
+      status: () => [this.loaded, this.hasOlder, this.hasNewer, this.trimmedUpTo, this.error?.code, this.typists, this.anchor, this.#window.hiddenUpTo, this.unfinished.map(({ key, error }) => [key, error])],
       notify: host.notify,
     });
     this.#window = new MessageWindow(positive("maxMessages", maxMessages, 1_000), thread, state?.window);
@@ -237,10 +238,10 @@ export class Timeline {
 
   /**
    * Drops the send or the change that failed.
-   * @param {string} key of an item with an error
+   * @param {string} key of an item or an unfinished write with an error
    */
   discard(key) {
-    this.#changes.discard(this.#idOf(key) ?? key);
+    this.#changes.discard(this.#idOf(key) ?? this.unfinished.find((write) => write.key === key)?.change?.id ?? key);
     this.#sends.discard(key);
   }
 
@@ -322,6 +323,28 @@ export class Timeline {
     }
     this.#omitted = omitted;
     return text;
+  }
+
+  /**
+   * The sends and changes that the routers have not accepted, as JSON values for `adopt`. It includes the changes of messages that have
+   * left the list.
+   * @returns {UnfinishedWrite[]}
+   */
+  get unfinished() {
+    const sends = this.#sends.save().map((send) => ({ key: send.key, error: send.error?.code, send }));
+    return [...sends, ...this.#changes.save().map((change) => ({ key: keyOf(change), error: change.error?.code, change }))];
+  }
+
+  /**
+   * Continues the unfinished writes of another timeline with the same peer, name and thread. If both run, each write still takes effect once.
+   * @param {UnfinishedWrite[]} writes in the order in which they were made
+   */
+  adopt(writes) {
+    this.#requireOpen();
+    this.#sends.restore(writes.flatMap(({ send }) => send ?? []));
+    this.#changes.restore(writes.flatMap(({ change }) => change ?? []));
+    this.#sends.resume();
+    this.#observed.changed();
   }
 
   /** Stops the updates. Pending sends and changes continue, but are not retried. */
