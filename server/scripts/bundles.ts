@@ -1,4 +1,15 @@
-import type { BuildOptions } from "esbuild";
+import { readFile } from "node:fs/promises";
+import type { BuildOptions, Plugin } from "esbuild";
+
+/** Turns the emoji's data into a script, which the element can import from another origin. Other JSON is copied. */
+const emojiData: Plugin = {
+  name: "emoji-data",
+  setup: (build) =>
+    build.onLoad({ filter: /emojibase-data.*\.json$/ }, async ({ path }) => ({
+      contents: await readFile(path),
+      loader: "json",
+    })),
+};
 
 /**
  * Returns the options of esbuild for the app and the console. `directory` gets the files under their paths on the web
@@ -15,6 +26,7 @@ export function bundles(directory: string): BuildOptions[] {
     minify: true,
     sourcemap: true,
     loader: { ".html": "copy", ".json": "copy", ".svg": "copy" },
+    plugins: [emojiData],
     logLevel: "warning",
   };
   const app: BuildOptions = {

@@ -33,7 +33,7 @@ test("a first visit loads no dialog that is meant to load on demand", () => {
 
   assert.ok(sources.includes("chat/src/room/composer.tsx"));
   assert.deepEqual(
-    sources.filter((path) => /dialogs\/(channel-forms|emoji-picker|members|settings)|qr-creator/.test(path)),
+    sources.filter((path) => /dialogs\/(channel-forms|emoji-picker|members|settings)|qr-creator|emojibase/.test(path)),
     [],
   );
 });

@@ -1,5 +1,6 @@
-import { forget, Saved, savedKeys } from "@peerlink/ui/saved.ts";
 import { Store } from "@peerlink/ui/store.ts";
+import { nextOrder, type Records } from "./records.ts";
+import { Refusal } from "./words.ts";
 
 export interface Draft {
   text: string;
@@ -9,36 +10,86 @@ export interface Draft {
   quote?: string;
 }
 
+export interface Attachment {
+  body: Uint8Array<ArrayBuffer>;
+  contentType: string;
+  headers: Record<string, string>;
+  /** Tells the sender what the file has lost. */
+  note?: string;
+}
+
 export const NO_DRAFT: Draft = { text: "", picked: [] };
 
-/** The unfinished input of each room and thread. It survives a reload. */
+const ATTACHMENTS_MAX = 10;
+
+/** Returns the key of the draft in a room or a thread. */
+export const draftKey = ({ name, thread }: { name: string; thread?: number | "none" }) =>
+  thread === "none" ? name : `${name}/${thread}`;
+
+/** The unfinished input of each room and thread: a text, its attachments, and the edits of earlier messages. */
 export class Drafts extends Store {
-  #prefix;
-  #drafts: Map<string, Draft> = new Map();
+  readonly #records: Records;
 
-  /** @param storage the prefix of the user's saved values */
-  constructor(storage: string) {
+  constructor(records: Records) {
     super();
-    this.#prefix = `${storage}draft.`;
-    for (const key of savedKeys(this.#prefix)) {
-      this.#drafts.set(key.slice(this.#prefix.length), new Saved("localStorage", key, NO_DRAFT).value);
-    }
+    this.#records = records;
+    records.subscribe(() => this.changed());
   }
 
-  /** @param key a room's name, followed by a slash and the root for a thread */
+  /** Whether the browser has failed to save the latest work. */
+  get isUnsaved() {
+    return this.#records.isUnsaved;
+  }
+
+  has(key: string) {
+    return this.get(key) !== NO_DRAFT || this.files(key).length > 0;
+  }
+
   get(key: string) {
-    return this.#drafts.get(key) ?? NO_DRAFT;
+    return this.#records.get<Draft>(`draft.${key}`) ?? NO_DRAFT;
   }
 
+  /** Notifies the listeners only if the draft begins or ends, and not for each keystroke. */
   set(key: string, draft: Draft) {
-    const existed = this.#drafts.has(key);
-    if (draft.text || draft.quote) {
-      this.#drafts.set(key, draft);
-      new Saved("localStorage", this.#prefix + key, NO_DRAFT).value = draft;
-    } else {
-      this.#drafts.delete(key);
-      forget(this.#prefix + key);
+    const existed = this.get(key) !== NO_DRAFT;
+    const exists = Boolean(draft.text || draft.quote);
+    this.#records.set(`draft.${key}`, exists && draft);
+    if (existed !== exists) this.changed();
+  }
+
+  files(key: string) {
+    return this.#records.list<Attachment>(`file.${key} `).map(({ key: id, value: attachment }) => ({ id, attachment }));
+  }
+
+  /** Throws unless the draft can take this many more files. */
+  requireRoom(key: string, count: number) {
+    if (this.files(key).length + count > ATTACHMENTS_MAX) {
+      throw new Refusal(`Attach at most ${ATTACHMENTS_MAX} files at a time.`);
     }
-    if (existed !== this.#drafts.has(key)) this.changed();
+  }
+
+  attach(key: string, attachment: Attachment) {
+    this.requireRoom(key, 1);
+    if (!this.#records.hasRoomFor(attachment.body.length)) {
+      throw new Refusal("Too many files are waiting on this device. Send or remove some first.");
+    }
+    this.#records.set(`file.${key} ${nextOrder()}`, attachment);
+    this.changed();
+  }
+
+  detach(id: string) {
+    this.#records.set(id, false);
+    this.changed();
+  }
+
+  /** Returns the unfinished edits in a room or a thread. */
+  edits(key: string) {
+    return this.#records.list<{ id: string; text: string }>(`draft.${key} `).map(({ value }) => value);
+  }
+
+  /** @param text undefined if the edit is over */
+  setEdit(key: string, id: string, text: string | undefined) {
+    this.#records.set(`draft.${key} ${id}`, text !== undefined && { id, text });
+    if (text === undefined) this.changed();
   }
 }

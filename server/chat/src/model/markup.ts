@@ -70,6 +70,13 @@ export function proseOf(parts: Part[]): string[] {
   });
 }
 
+/** Whether the character at this offset of a Markdown text is outside code and links. */
+export function isProseAt(text: string, offset: number) {
+  const marker = "\uffff";
+  const marked = text.slice(0, offset + 1) + marker + text.slice(offset + 1);
+  return proseOf(parseMarkdown(marked)).some((prose) => prose.includes(marker));
+}
+
 function blocksOf(text: string, depth: number | "plain") {
   const blocks: Block[] = [];
   let paragraphStart = 0;
@@ -173,7 +180,7 @@ function cellsOf(line: string) {
  * still be writing it.
  */
 function fenceIn(text: string, at: number, line: string, isMarkdown: boolean) {
-  const opening = line.matchAll(CODE_OR_FENCE).find(({ groups }) => groups?.fence);
+  const opening = [...line.matchAll(CODE_OR_FENCE)].find(({ groups }) => groups?.fence);
   if (!opening) return undefined;
   const [ticks] = opening;
   const start = at + opening.index;

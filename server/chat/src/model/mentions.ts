@@ -1,50 +1,84 @@
-// A mention is "@Display Name" in the text, and the person in the message's `mentions`.
+// A mention is "@Display Name" in the text, and the person in the message's `mentions`. "#Title" names a channel.
+import { folded } from "@peerlink/ui/format.ts";
+import { parseMarkdown, proseOf } from "./markup.ts";
 
-const MENTIONS_MAX = 50;
-const WORD = /[\p{L}\p{N}_]/u;
+/** A name, and the person or the channel that has it. */
+export type Named = [name: string, id: string];
 
-/** Returns the mention that is being typed before the caret. Its prefix may have spaces, because display names do. */
-export function typedMention(text: string, caret: number) {
-  const found = /(?:^|[\s([])@((?:[^\s@][^\n@]{0,40})?)$/u.exec(text.slice(Math.max(0, caret - 44), caret));
+/** Beyond this many signs, the rest of a text names nobody. */
+const SIGNS_MAX = 200;
+/** Next to these, a sign is part of a mail address, a path or a package's name. */
+const GLUED_BEFORE = /[\p{L}\p{N}_/\\=]/u;
+const GLUED_AFTER = /^(?:[\p{L}\p{N}_]|[/@][\p{L}\p{N}])/u;
+/** These scripts have no spaces, so a name can stand right beside their letters. */
+const UNSPACED = /^[\p{scx=Han}\p{scx=Hiragana}\p{scx=Katakana}\p{scx=Thai}]/u;
+
+/** Returns the name that is being typed after a sign and before the caret. It may have spaces, because names do. */
+export function typedMention(text: string, caret: number, sign = "@") {
+  const pattern = new RegExp(`${sign}((?:[^\\s${sign}][^\\n${sign}]{0,40})?)$`, "u");
+  const found = pattern.exec(text.slice(Math.max(0, caret - 44), caret));
   if (!found) return undefined;
   const start = caret - found[1].length - 1;
-  return start > 0 && WORD.test(text[start - 1]) ? undefined : { start, prefix: found[1] };
+  return isGlued(text, start) ? undefined : { start, prefix: found[1] };
+}
+
+/** Whether a name is worth offering for what has been typed. */
+export function hasWordStarting(name: string, typed: string) {
+  const forms = [folded(name), folded(name).replace(/[^\p{L}\p{N} ]/gu, "$& ")];
+  return forms.some((form) => ` ${form}`.includes(` ${folded(typed)}`));
+}
+
+function isGlued(text: string, sign: number) {
+  const before = text[sign - 1] ?? "";
+  const followsName = before === "/" && /(?:^|\s)[@#][^@#\n/]+\/$/.test(text.slice(Math.max(0, sign - 80), sign));
+  return GLUED_BEFORE.test(before) && !UNSPACED.test(before) && !followsName;
+}
+
+/** Returns the offsets of the signs that can start a name. */
+export function signsIn(prose: string, sign = "@") {
+  const offsets = Array.from(prose.matchAll(new RegExp(`${sign}(?=\\S)`, "g")), ({ index }) => index);
+  return offsets.slice(0, SIGNS_MAX).filter((offset) => !isGlued(prose, offset));
 }
 
 /**
- * Finds the mentions in a text. At each at sign, the longest name that fits wins, so "@Ann Lee" does not mention Ann.
- * @param candidates pairs of a name and the person; of equal names, the first wins
+ * Finds the names in prose. At each sign, the longest name that fits wins, so "@Ann Lee" does not mention Ann.
+ * @param candidates of equal names, the first wins
  */
-export function findMentions(
-  text: string,
-  candidates: [string, string][],
-): { start: number; end: number; peer: string }[] {
-  if (candidates.length === 0 || !text.includes("@")) return [];
+export function findMentions(prose: string, candidates: Named[], sign = "@") {
+  const found: { start: number; end: number; peer: string }[] = [];
+  if (candidates.length === 0 || !prose.includes(sign)) return found;
   const longestFirst = candidates.filter(([name]) => name).sort(([one], [other]) => other.length - one.length);
-  const found = [];
-  for (
-    let start = text.indexOf("@"), tried = 0;
-    start >= 0 && tried < 4 * MENTIONS_MAX;
-    start = text.indexOf("@", start + 1), tried++
-  ) {
-    if (start < (found.at(-1)?.end ?? 0) || WORD.test(text[start - 1] ?? "")) continue;
-    const fits = (name: string) =>
-      text.slice(start + 1, start + 1 + name.length).toLowerCase() === name.toLowerCase() &&
-      !WORD.test(text[start + 1 + name.length] ?? "");
-    const match = longestFirst.find(([name]) => fits(name));
+  for (const start of signsIn(prose, sign)) {
+    if (start < (found.at(-1)?.end ?? 0)) continue;
+    const fits = ([name]: Named) => {
+      const end = start + 1 + name.length;
+      const after = prose.slice(end, end + 2);
+      return isSameName(prose.slice(start + 1, end), name) && (!GLUED_AFTER.test(after) || UNSPACED.test(after));
+    };
+    const match = longestFirst.find(fits);
     if (match) found.push({ start, end: start + 1 + match[0].length, peer: match[1] });
   }
   return found;
 }
 
+/** Text that is copied from a web page often has non-breaking spaces. */
+export const comparable = (name: string) => name.toLowerCase().replaceAll("\u00a0", " ");
+
+const isSameName = (one: string, other: string) => comparable(one) === comparable(other);
+
 /**
- * Returns the people whom a text mentions outside its code.
+ * Returns the people whom a text mentions outside its code and its links.
  * @param picked the people that the author chose from the list; several can have one name
  * @param known those that a name typed by hand can mean
  */
-export function mentionsIn(text: string, picked: [string, string][], known: [string, string][]) {
-  const prose = text.replace(/(```|~~~)[^]*?(\1|$)|`[^`\n]*`|(?:^|\n\n)(?:(?: {4}|\t).*\n?)+/g, " ");
-  const found = findMentions(prose, [...picked, ...known]);
-  const namesakes = picked.filter(([name]) => found.some(({ start, end }) => prose.slice(start + 1, end) === name));
-  return [...new Set([...found.map(({ peer }) => peer), ...namesakes.map(([, peer]) => peer)])].slice(0, MENTIONS_MAX);
+export function mentionsIn(text: string, picked: Named[], known: Named[]) {
+  const unused = [...picked];
+  const peers = proseOf(parseMarkdown(text)).flatMap((prose) =>
+    findMentions(prose, [...picked, ...known]).map(({ start, end, peer }) => {
+      // A later choice of a name may have replaced an earlier one.
+      const index = unused.findLastIndex(([name]) => isSameName(name, prose.slice(start + 1, end)));
+      return index < 0 ? peer : unused.splice(index, 1)[0][1];
+    }),
+  );
+  return [...new Set(peers)];
 }

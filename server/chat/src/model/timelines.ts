@@ -1,5 +1,5 @@
-import { forget, Saved, savedKeys } from "@peerlink/ui/saved.ts";
 import type { PeerLinkClient, Timeline, TimelineOptions } from "peerlink";
+import { nextOrder, type Records } from "./records.ts";
 
 /** A room without its replies, or one of its threads. */
 export interface TimelinePlace {
@@ -7,39 +7,52 @@ export interface TimelinePlace {
   thread: number | "none";
 }
 
-interface Held {
-  timeline: Timeline;
-  key: string;
-  isOpen: boolean;
-  isSaved: boolean;
+/** The record of a send or a change that the routers have not accepted. */
+interface Unsent {
+  place: TimelinePlace;
+  order: number;
+  write: Timeline["unfinished"][number];
 }
 
-/** A browser gives each site about five million characters. */
-const SAVED_LENGTH_MAX = 1_500_000;
+interface Held {
+  timeline: Timeline;
+  place: TimelinePlace;
+  /** How many views and sends need it. */
+  users: number;
+  /** The error of each unfinished write when it was last saved, by the write's key. */
+  saved: Map<string, string | undefined>;
+}
 
-const isUnfinished = (timeline: Timeline) => timeline.items.some((item) => item.pending || item.changing || item.error);
+/** Another tab has this long to finish its write alone. */
+const ADOPTION_MS = 3_000;
+
+const isSame = (one: TimelinePlace, other: TimelinePlace) => one.name === other.name && one.thread === other.thread;
+const recordOf = (key: string) => `unsent.${key}`;
 
 /**
  * The open timelines, and those with unfinished sends or changes. The latter keep running after the user has left their
- * room, and are saved in the browser. The next page takes them over. If their tab is still open, both repeat a send,
- * and its key makes it arrive once.
+ * room. Each unfinished write is a record, which the next page and every other tab continue. If several repeat it, its
+ * key makes it arrive once.
  */
 export class Timelines {
-  #client;
-  #options;
-  #prefix;
-  #held: Set<Held> = new Set();
+  readonly #client: PeerLinkClient;
+  readonly #records: Records;
+  readonly #options: TimelineOptions;
+  readonly #held = new Set<Held>();
+  readonly #unsubscribe: () => void;
+  #timer: ReturnType<typeof setTimeout> | undefined;
 
-  /** @param storage the prefix of the user's saved values */
-  constructor(client: PeerLinkClient, storage: string, functions: Pick<TimelineOptions, "send" | "edit">) {
+  constructor(client: PeerLinkClient, records: Records, functions: Pick<TimelineOptions, "send" | "edit">) {
     this.#client = client;
-    this.#prefix = `${storage}outbox.`;
-    this.#options = { ...functions, threads: "apart" as const, typing: true, maxBody: 0 };
-    for (const key of savedKeys(this.#prefix)) {
-      const { place, saved } = new Saved<{ place?: TimelinePlace; saved?: string }>("localStorage", key, {}).value;
-      forget(key);
-      if (place) this.#settle(this.#hold(place, { saved }));
+    this.#records = records;
+    this.#options = { ...functions, threads: "apart", typing: true, maxBody: 0 };
+    this.#unsubscribe = records.subscribe(() => this.#follow(ADOPTION_MS));
+    // Version 0.8.0 saved whole timelines.
+    for (const { key, value } of records.list<{ place?: TimelinePlace; saved?: string }>("outbox.")) {
+      if (value.place) this.#settle(this.#hold(value.place, { saved: value.saved }));
+      records.set(key, false);
     }
+    this.#follow(-Infinity);
   }
 
   /**
@@ -47,17 +60,25 @@ export class Timelines {
    * @param around as for `client.timeline`
    */
   open(place: TimelinePlace, around?: string) {
-    const waiting = [...this.#held].find(
-      ({ timeline, isOpen }) => !isOpen && timeline.name === place.name && timeline.thread === place.thread,
-    );
+    const waiting = [...this.#held].find((held) => held.users === 0 && isSame(held.place, place));
     if (waiting) void (around ? waiting.timeline.loadAround(around) : waiting.timeline.loadNewest());
     const held = waiting ?? this.#hold(place, { around });
-    held.isOpen = true;
-    const close = () => {
-      held.isOpen = false;
+    const close = this.keep(held.timeline);
+    this.#adopt(held, this.#unsent());
+    return { timeline: held.timeline, close };
+  }
+
+  /** Keeps a timeline open until the returned function is called, even if its view closes. */
+  keep(timeline: Timeline) {
+    const held = [...this.#held].find((each) => each.timeline === timeline);
+    let isKept = true;
+    if (held) held.users++;
+    return () => {
+      if (!held || !isKept) return;
+      isKept = false;
+      held.users--;
       this.#settle(held);
     };
-    return { timeline: held.timeline, close };
   }
 
   /** Saves what is unfinished now, because the page may be closed before a timeline reports its change. */
@@ -65,30 +86,60 @@ export class Timelines {
     this.#held.forEach((held) => this.#settle(held));
   }
 
+  close() {
+    this.save();
+    this.#unsubscribe();
+    clearTimeout(this.#timer);
+  }
+
   #hold({ name, thread }: TimelinePlace, start: Pick<TimelineOptions, "saved" | "around">) {
     const timeline = this.#client.timeline(name, { ...this.#options, thread, ...start });
-    const held = {
-      timeline,
-      key: this.#prefix + crypto.getRandomValues(new Uint32Array(2)).join("-"),
-      isOpen: true,
-      isSaved: false,
-    };
+    const held: Held = { timeline, place: { name, thread }, users: 1, saved: new Map() };
     this.#held.add(held);
+    // The first call comes at once, and must not close the timeline.
     timeline.subscribe(() => this.#settle(held));
-    held.isOpen = false;
+    held.users = 0;
     return held;
   }
 
-  #settle(held: Held) {
-    const { timeline, key } = held;
-    if (isUnfinished(timeline)) {
-      const place = { name: timeline.name, thread: timeline.thread };
-      new Saved("localStorage", key, {}).value = { place, saved: timeline.save({ maxLength: SAVED_LENGTH_MAX }) };
-      held.isSaved = true;
-      return;
+  #unsent() {
+    const all = this.#records.list<Unsent>(recordOf("")).map(({ value }) => value);
+    return all.sort((one, other) => one.order - other.order);
+  }
+
+  #adopt({ timeline, place, saved }: Held, unsent: Unsent[]) {
+    const writes = unsent.filter((each) => isSame(each.place, place) && !saved.has(each.write.key));
+    for (const { write } of writes) saved.set(write.key, write.error);
+    if (writes.length > 0) timeline.adopt(writes.map(({ write }) => write));
+  }
+
+  /** Drops the failed writes that were ended elsewhere, and continues those that have waited for this long. */
+  #follow(ageMs: number) {
+    if (this.#client.state === "closed") return;
+    const unsent = this.#unsent();
+    const due = unsent.filter(({ order }) => Date.now() - order >= ageMs);
+    for (const { place } of due) if (![...this.#held].some((held) => isSame(held.place, place))) this.#hold(place, {});
+    for (const held of this.#held) {
+      this.#adopt(held, due);
+      for (const key of held.saved.keys()) if (!this.#records.get(recordOf(key))) held.timeline.discard(key);
     }
-    if (held.isSaved) forget(key);
-    held.isSaved = false;
-    if (!held.isOpen && this.#held.delete(held)) timeline.close();
+    clearTimeout(this.#timer);
+    if (due.length < unsent.length) this.#timer = setTimeout(() => this.#follow(ageMs), ADOPTION_MS / 3);
+  }
+
+  #settle(held: Held) {
+    const { timeline, place, saved } = held;
+    const writes = timeline.unfinished;
+    held.saved = new Map(writes.map(({ key, error }) => [key, error]));
+    for (const write of writes) {
+      const record = this.#records.get<Unsent>(recordOf(write.key));
+      const isDue = saved.has(write.key) ? record && saved.get(write.key) !== write.error : !record;
+      if (isDue) this.#records.set(recordOf(write.key), { place, order: record?.order ?? nextOrder(), write });
+    }
+    const ended = [...saved.keys()].filter((key) => !held.saved.has(key));
+    for (const key of ended) this.#records.set(recordOf(key), false);
+    // Another timeline of this tab may have the same writes.
+    if (ended.length > 0) this.#records.changed();
+    if (writes.length === 0 && held.users === 0 && this.#held.delete(held)) timeline.close();
   }
 }

@@ -3,8 +3,10 @@ import { Memo } from "@peerlink/ui/memo.ts";
 import type { TimelineItem } from "peerlink";
 import { useMemo, useState } from "preact/hooks";
 import { useChat } from "../context.ts";
+import { channelNamesOf } from "../model/channel-names.ts";
 import { CHARACTERS_MAX } from "../model/markup.ts";
 import { isPicture, isSealed, isText, mediaType } from "../model/messages.ts";
+import { linkingChannels } from "../text/channel-links.tsx";
 import { codeBlock, renderMarkdown } from "../text/markdown.tsx";
 import { decorator } from "../text/marks.tsx";
 import { renderPlain } from "../text/plain.tsx";
@@ -37,7 +39,9 @@ function Text({
   message: TimelineItem;
   query?: string;
 }) {
-  const { people, name: self } = useChat().session;
+  const { session, host } = useChat();
+  const { people, name: self } = session;
+  const channels = useStore(!host.room && text.includes("#") ? channelNamesOf(session) : undefined)?.in(text) ?? [];
   useStore(mentions.length > 0 ? people : undefined);
   const [whole, setWhole] = useState(false);
   const names: [string, string][] = mentions.flatMap((peer) => [
@@ -46,7 +50,7 @@ function Text({
   ]);
   const length = useMemo(() => (text.length > WORD_MAX ? shownLength(text) : text.length), [text]);
   const nodes = () => {
-    const decorate = decorator(names, self, query);
+    const decorate = linkingChannels(channels, decorator(names, self, query));
     const mark = decorator([], self, query);
     const shown = whole ? text : text.slice(0, length);
     const type = mediaType(contentType);
@@ -58,7 +62,7 @@ function Text({
   return (
     <>
       <Memo
-        inputs={[text, contentType, names.join("\n"), query, whole]}
+        inputs={[text, contentType, names.join("\n"), channels.join("\n"), query, whole]}
         render={() => <div class={isEmoji ? "text large" : "text"}>{nodes()}</div>}
       />
       {text.length > length && !whole && (

@@ -1,14 +1,14 @@
 import { anchorOf } from "@peerlink/ui/dialog.tsx";
 import { hasKeyboard, isComposing } from "@peerlink/ui/forms.ts";
+import { useAction, useStore } from "@peerlink/ui/hooks.ts";
 import { Icon, IconButton } from "@peerlink/ui/icon.tsx";
 import type { Timeline } from "peerlink";
 import { useImperativeHandle, useLayoutEffect, useRef, useState } from "preact/hooks";
 import { useChat } from "../context.ts";
 import { EmojiPicker } from "../dialogs/on-demand.tsx";
-import { type Draft, NO_DRAFT } from "../model/drafts.ts";
-import { mentionsIn } from "../model/mentions.ts";
-import { MARKDOWN } from "../model/messages.ts";
+import { type Draft, draftKey, NO_DRAFT } from "../model/drafts.ts";
 import type { Room } from "../model/room.ts";
+import { Sending } from "../model/sending.ts";
 import { useAttaching } from "./attaching.tsx";
 import { useCompletion } from "./completion.tsx";
 import { Quotation } from "./quotation.tsx";
@@ -40,31 +40,31 @@ interface ComposerProps {
 export function Composer({ timeline, room, placeholder, editLast, handle }: ComposerProps) {
   const { session, overlays, host } = useChat();
   const { isQueue } = room;
-  const hasMentions = room.isGroup && !isQueue;
+  const drafts = useStore(session.drafts);
   const inThread = timeline.thread !== "none";
-  const key = inThread ? `${timeline.name}/${timeline.thread}` : timeline.name;
+  const key = draftKey(timeline);
   const input = useRef<HTMLTextAreaElement>(null);
   const chooser = useRef<HTMLInputElement>(null);
   const [caret, setCaret] = useState({ at: 0, isMoved: false });
-  const draft = session.drafts.get(key);
+  const draft = drafts.get(key);
   const focus = () => input.current?.focus();
 
   const change = (next: Draft, at = next.text.length, isMoved = true) => {
-    session.drafts.set(key, next);
+    drafts.set(key, next);
     setCaret({ at, isMoved });
   };
   const insert = (text: string) => {
-    const current = session.drafts.get(key);
+    const current = drafts.get(key);
     const { selectionStart = current.text.length, selectionEnd = selectionStart } = input.current ?? {};
     change(
       { ...current, text: current.text.slice(0, selectionStart) + text + current.text.slice(selectionEnd) },
       selectionStart + text.length,
     );
   };
-  const attaching = useAttaching((link) => insert(`${link} `));
+  const attaching = useAttaching(key, (link) => insert(`${link} `));
   const completion = useCompletion({
     id: inThread ? "thread-names" : "room-names",
-    room: hasMentions ? room : undefined,
+    room,
     draft,
     caret: caret.at,
     onComplete: change,
@@ -82,35 +82,34 @@ export function Composer({ timeline, room, placeholder, editLast, handle }: Comp
     if (hasKeyboard() && (host.ownsPage || inThread)) focus();
   }, []);
   useImperativeHandle(handle, () => ({
-    quote: (id) => change({ ...session.drafts.get(key), quote: id }),
+    quote: (id) => change({ ...drafts.get(key), quote: id }),
     attach: attaching.add,
     focus,
   }));
 
-  const canSend = !attaching.isBusy && (draft.text.trim() !== "" || attaching.ready.length > 0);
-  const textOptions = () => {
-    const { text, picked, quote: inReplyTo } = session.drafts.get(key);
-    const mentions = hasMentions ? mentionsIn(text, picked, session.people.unique()) : [];
-    return { contentType: isQueue ? undefined : MARKDOWN, inReplyTo, mentions, thread: timeline.root };
+  const hasContent = () => drafts.get(key).text.trim() !== "" || drafts.files(key).length > 0;
+  const showDraft = () => {
+    const { text } = drafts.get(key);
+    // The next key can arrive before the render.
+    if (input.current && input.current.value !== text) input.current.value = text;
   };
-  const Buttons = host.extras?.ComposerButtons;
+  const sending = useAction(async () => {
+    const done = new Sending(session, room, timeline).run().catch(overlays.fail);
+    showDraft();
+    await done;
+    showDraft();
+  });
   const send = (event: Event) => {
     event.preventDefault();
-    const { text, quote: inReplyTo } = session.drafts.get(key);
-    if (attaching.isBusy || !(text.trim() || attaching.ready.length > 0)) return;
-    if (text.trim()) timeline.send(text.trimEnd(), textOptions()).catch(overlays.fail);
-    for (const { body, ...options } of attaching.ready) {
-      timeline.send(body, { ...options, inReplyTo: text.trim() ? undefined : inReplyTo }).catch(overlays.fail);
-    }
-    session.timelines.save();
-    attaching.clear();
-    change(NO_DRAFT);
-    // The next key can arrive before the render.
-    if (input.current) input.current.value = "";
+    if (attaching.isBusy || !hasContent()) return;
+    void sending.run();
+    focus();
   };
+  const Buttons = host.extras?.ComposerButtons;
+  const textOptions = () => new Sending(session, room, timeline).options;
   const onInput = () => {
     const { value, selectionStart } = input.current as HTMLTextAreaElement;
-    change({ ...session.drafts.get(key), text: value }, selectionStart, false);
+    change({ ...drafts.get(key), text: value }, selectionStart, false);
     if (session.connected && !inThread && !isQueue) timeline.signalTyping({ stopped: value === "" });
   };
   const onKeyDown = (event: KeyboardEvent) => {
@@ -165,6 +164,11 @@ export function Composer({ timeline, room, placeholder, editLast, handle }: Comp
         </div>
       )}
       {attaching.list}
+      {drafts.isUnsaved && (
+        <p class="unsaved" role="status">
+          This device cannot save your unsent work. Keep the page open until it is sent.
+        </p>
+      )}
       <div class="writing" key="writing">
         <IconButton icon="attach" label="Attach a picture or a file" onClick={() => chooser.current?.click()} />
         <input ref={chooser} type="file" multiple hidden onChange={onChosen} />
@@ -192,7 +196,8 @@ export function Composer({ timeline, room, placeholder, editLast, handle }: Comp
           class="icon-button send"
           title="Send"
           aria-label="Send"
-          disabled={!canSend}
+          disabled={attaching.isBusy || !hasContent()}
+          aria-busy={sending.busy}
           onMouseDown={(event: Event) => event.preventDefault()}
         >
           <Icon name="send" />

@@ -5,6 +5,7 @@ import type { Timeline } from "peerlink";
 import type { ComponentChildren } from "preact";
 import { useMemo, useRef, useState } from "preact/hooks";
 import { useChat } from "../context.ts";
+import { draftKey } from "../model/drafts.ts";
 import type { Room } from "../model/room.ts";
 import { Composer, type ComposerHandle } from "./composer.tsx";
 import { isEditable } from "./message-actions.tsx";
@@ -32,7 +33,9 @@ export function Conversation({
   const { isAdmin, isChannel, isQueue, obstacle } = room;
   const AboveComposer = host.extras?.AboveComposer;
   const composer = useRef<ComposerHandle>(null);
-  const [editing, setEditing] = useState<string | undefined>(undefined);
+  const [chosen, setEditing] = useState<string | undefined>(undefined);
+  const unfinished = useStore(session.drafts).edits(draftKey(timeline));
+  const editing = chosen ?? unfinished.at(-1)?.id;
   const [dragging, setDragging] = useState(false);
   const canWrite = !obstacle;
   const place = useMemo(() => {

@@ -125,7 +125,7 @@ function Section({
           aria-current={isOpen ? "page" : undefined}
         >
           <RoomLabel room={room} />
-          {!isOpen && drafts.get(room.name).text && (
+          {!isOpen && drafts.has(room.name) && (
             <span class="muted" role="img" title="Draft" aria-label="Draft">
               <Icon name="edit" />
             </span>

@@ -10,7 +10,7 @@ test("code and mail addresses mention nobody", () => {
   for (const text of [
     "`@Ann`",
     "```\n@Ann",
-    "~~~\n@Ann\n~~~",
+    "see ```a\n@Ann```",
     "    @Ann",
     "so:\n\n\tone\n\t@Ann",
     "me@Ann.example",
@@ -21,9 +21,44 @@ test("code and mail addresses mention nobody", () => {
 });
 
 test("a name outside code is a mention, in any case", () => {
-  for (const text of ["@ann", "    code\n@Ann", "- one\n    - @Ann", "~~~\ncode\n~~~\n@Ann!"]) {
+  for (const text of [
+    "@ann",
+    "    code\n@Ann",
+    "- one\n    - @Ann",
+    "```\ncode\n```\n@Ann!",
+    "(@Ann:)",
+    "**@Ann**",
+    "it`s @Ann`s",
+    "type ``` @Ann",
+  ]) {
     assert.deepEqual(mentioned(text), ["ann"], text);
   }
+});
+
+test("an address, a path and a link's label mention nobody", () => {
+  for (const text of [
+    "https://example.com/@ann/post",
+    "https://example.com/?by=(@ann)",
+    "medium.com/@ann",
+    "npm install @ann/tool",
+    "@ann@example.com",
+    "[@Ann](https://example.com)",
+  ]) {
+    assert.deepEqual(mentioned(text), [], text);
+  }
+});
+
+test("a slash can separate two mentions", () => {
+  assert.deepEqual(mentionsIn("@Ann/@Bo", [["Bo", "bo"]], [["Ann", "ann"]]), ["ann", "bo"]);
+});
+
+test("a namesake that was picked and deleted again is not mentioned", () => {
+  const picked: [string, string][] = [
+    ["Sam", "wrong"],
+    ["Sam", "right"],
+  ];
+
+  assert.deepEqual(mentionsIn("@Sam", picked, []), ["right"]);
 });
 
 test("a known person's peer name is a mention too", () => {
@@ -57,7 +92,7 @@ test("namesakes that the author picked are all mentioned", () => {
         ["Sam", "two"],
       ],
       [],
-    ),
+    ).sort(),
     ["one", "two"],
   );
 });

@@ -49,7 +49,7 @@ test("a closed session no longer follows the address", (t) => {
   assert.equal(session.navigation.route.room, "books");
 });
 
-test("drafts keep the keys under which browsers have saved them, and belong to one user", (t) => {
+test("drafts keep the keys under which browsers have saved them, and belong to one user", async (t) => {
   serve(t, {});
   localStorage.setItem("peerlink.chat.me/draft.books/7", JSON.stringify({ text: "half a", picked: [] }));
   assert.equal(sessionOf(t).session.drafts.get("books/7").text, "half a");
@@ -57,7 +57,7 @@ test("drafts keep the keys under which browsers have saved them, and belong to o
   const other = sessionOf(t, { name: "me2" }).session;
   assert.equal(other.drafts.get("books/7").text, "");
   other.drafts.set("books", { text: "mine", picked: [] });
-  void forgetUser("me");
+  await forgetUser("me");
 
   assert.deepEqual(Object.keys(localStorage), ["peerlink.chat.me2/draft.books"]);
 });
