@@ -95,11 +95,18 @@ function PictureDialog({
   onClose: () => void;
 }) {
   const { overlays } = useChat();
-  const { url } = usePictureUrl(read, contentType, []);
+  const { url, failed } = usePictureUrl(read, contentType, []);
+  const [isFull, setFull] = useState(false);
   return (
     <Dialog title={name} kind="wide" onClose={onClose}>
-      {url && <img class="enlarged" src={url} alt={name} />}
+      {failed && <p>The picture could not be loaded. Check your connection, and open it again.</p>}
+      <div class={isFull ? "viewer full" : "viewer"} tabindex={isFull ? 0 : undefined}>
+        {url && <img src={url} alt={name} onClick={() => setFull(!isFull)} />}
+      </div>
       <div class="row end">
+        <button class="button" onClick={() => setFull(!isFull)}>
+          {isFull ? "Fit to screen" : "Full size"}
+        </button>
         <button class="button" onClick={() => read().then((bytes) => download({ name, bytes }), overlays.fail)}>
           Download
         </button>
