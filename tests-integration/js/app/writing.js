@@ -84,7 +84,7 @@ test("a large picture is scaled down, and a large file is refused", async (t) =>
   const [laptop, phone] = await Promise.all([ann.open(general), ben.open(general)]);
 
   await composer(laptop).evaluate(pasteLargePicture);
-  await button(laptop, "Remove beds.webp").waitFor();
+  await laptop.locator(".chip", { hasText: /beds.webp.*Reduced to \d+ × \d+ pixels/ }).waitFor();
   await composer(laptop).press("Enter");
   const picture = button(phone, "Picture: beds.webp");
   await eventually(() => picture.locator("img").evaluate((image) => image.naturalWidth > 200), true);

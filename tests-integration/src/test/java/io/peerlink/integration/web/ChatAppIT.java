@@ -48,7 +48,8 @@ final class ChatAppIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"signing-in.js", "changing-users.js", "writing.js", "reading.js", "rooms.js"})
+    @ValueSource(
+            strings = {"signing-in.js", "changing-users.js", "writing.js", "composing.js", "reading.js", "rooms.js"})
     void membersUseEveryPart(String file) throws Exception {
         run(file, Map.of());
     }
