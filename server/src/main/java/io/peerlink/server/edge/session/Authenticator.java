@@ -19,7 +19,8 @@ import org.jspecify.annotations.Nullable;
 /** Authenticates the unary calls of peers, by the token of an attached session, an API token or a JWT. Thread-safe. */
 public final class Authenticator {
     private static final Error ERASED =
-            ErrorMapper.error(ErrorCode.BAD_TOKEN, "the token's user was erased", "").toBuilder()
+            ErrorMapper.error(ErrorCode.BAD_TOKEN, "the token's user was erased", "ask an operator for a new account")
+                    .toBuilder()
                     .setErased(true)
                     .build();
 
