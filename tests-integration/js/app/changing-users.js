@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { garden } from "./garden.js";
 import { site } from "./site.js";
-import { channel, click, composer, dialog, eventually, go, inspect, linkFor, message, operator, sidebar, tokenOf, urls } from "./support.js";
+import { button, channel, click, composer, dialog, eventually, go, inspect, linkFor, message, operator, PATIENCE_MS, sidebar, tokenOf, urls } from "./support.js";
 
 /** Runs in each page, and lists its open notifications in `window.shown`. */
 function recordNotifications() {
@@ -69,6 +69,19 @@ test("a member who opens an invitation again lands in the chat, and can sign out
   await laptop.getByText("Your account is suspended").waitFor();
   await inspect(laptop, "suspended");
   await click(laptop, "Sign out");
+  await click(dialog(laptop), "Sign out");
+
+  await signInScreen(laptop).waitFor();
+});
+
+test("a member can sign out while the routers do not answer", async (t) => {
+  const { general, ann } = await garden(t);
+  const laptop = await ann.open(general);
+  await laptop.route("**/v1/**", () => {});
+  await laptop.routeWebSocket("**/v1/ws", () => {});
+
+  await laptop.reload();
+  await button(laptop, "Sign out").click({ timeout: PATIENCE_MS / 3 });
   await click(dialog(laptop), "Sign out");
 
   await signInScreen(laptop).waitFor();

@@ -153,6 +153,10 @@ function MemberPages({
   const page = Math.min(chosen, pages - 1);
   const shown = matching.slice(page * MEMBERS_PER_PAGE, (page + 1) * MEMBERS_PER_PAGE);
   for (const { peer, display_name } of shown) people.learn(peer, display_name);
+  const turn = (step: number) => (event: Event) => {
+    choose(page + step);
+    (event.target as Element).closest("dialog")?.scrollTo(0, 0);
+  };
   if (pages === 0) return <p class="muted">No member has that name.</p>;
   return (
     <>
@@ -164,10 +168,10 @@ function MemberPages({
           <span class="muted small" role="status">
             Page {page + 1} of {pages}
           </span>
-          <button class="button small" disabled={page === 0} onClick={() => choose(page - 1)}>
+          <button class="button small" disabled={page === 0} onClick={turn(-1)}>
             Previous
           </button>
-          <button class="button small" disabled={page === pages - 1} onClick={() => choose(page + 1)}>
+          <button class="button small" disabled={page === pages - 1} onClick={turn(1)}>
             Next
           </button>
         </div>

@@ -260,6 +260,7 @@ export class Account extends Store {
   }
 
   #store(credential: Credential | undefined, error: unknown) {
+    this.skippedLink = false;
     this.#wasUsed.value = true;
     this.#credential.value = credential;
     this.error = error;

@@ -16,6 +16,7 @@ import type { Embedding } from "../model/embedding.ts";
 import { Shell } from "../shell.tsx";
 import { Card, LinkScreen, SignInScreen } from "./welcome.tsx";
 
+const SLOW_MS = 3_000;
 const savedTheme = new Saved("localStorage", "chat.theme", "");
 
 export function SignInApp({ site, onTheme }: { site: Site; onTheme: (theme: string) => void }) {
@@ -52,7 +53,7 @@ export function SignInApp({ site, onTheme }: { site: Site; onTheme: (theme: stri
   if (refused || !connection.ended) {
     return (
       <Connecting error={refused ? undefined : connection.error}>
-        {connection.error !== undefined && <SignOutButton account={account} />}
+        <SignOutButton account={account} />
       </Connecting>
     );
   }
@@ -92,14 +93,20 @@ export function EmbeddedApp({ embedding, host }: { embedding: Embedding; host: H
   );
 }
 
+/** The children appear only if connecting takes long. */
 function Connecting({ error, children }: { error: unknown; children?: ComponentChildren }) {
+  const [isSlow, setSlow] = useState(false);
+  useEffect(() => {
+    const timer = setTimeout(setSlow, SLOW_MS, true);
+    return () => clearTimeout(timer);
+  }, []);
   return (
     <div class="loading">
       <span class="spinner" />
       <p class="muted" role="status">
         {error ? describe(error) : "Connecting…"}
       </p>
-      {children}
+      {isSlow && children}
     </div>
   );
 }
