@@ -280,14 +280,14 @@ final class FollowedThreadTest {
 
     @Test
     void firstPageReadsTheSameRowsHoweverManyThreadsAreFollowed() {
-        StoreOperations few = costOfFirstPage(10);
+        long few = costOfFirstPage(10);
 
         assertThat(costOfFirstPage(Integer.getInteger("peerlink.threads", 1_000) - 10))
                 .isEqualTo(few);
     }
 
     /** Adds followed threads, of which only the last five are unread. */
-    private StoreOperations costOfFirstPage(int added) {
+    private long costOfFirstPage(int added) {
         startThreads(added - 10);
         for (boolean read : List.of(true, false)) {
             IntStream.range(0, 5).forEach(any -> startThreads(1));
@@ -304,7 +304,9 @@ final class FollowedThreadTest {
                         .threads())
                 .extracting(thread -> thread.unread().count())
                 .containsExactly(1L, 1L, 1L, 1L, 1L, 0L, 0L, 0L);
-        return scenario.machine.storeOperations().minus(before);
+        // A garbage collection empties the cache of runs, which turns a seek into a read by key.
+        StoreOperations cost = scenario.machine.storeOperations().minus(before);
+        return cost.gets() + cost.seeks();
     }
 
     /** alice writes the roots, and bob answers each. */
