@@ -24,6 +24,7 @@
  * @property {"mentions" | null} [muted_except] With `muted`: what still notifies.
  * @property {number} [unread_mentions] The unread messages that mention the caller or reply to its messages.
  * @property {boolean} [channel]
+ * @property {boolean} [private] Whether peers join the group only by invitation.
  * @property {string | null} [paired_with] In a room for two: the other user.
  * @property {number | null} [first_unread] The number of the first message that `unread` counts.
  */
@@ -337,7 +338,8 @@
  * @property {string} [order_key]
  * @property {number} [thread] For a reply: the number of its thread's root.
  * @property {string[]} [mentions] The mentioned members, in alphabetical order.
- * @property {number} [replies] For the root of a thread, in the history and in changes: the number of replies that the caller can read.
+ * @property {number} [replies] For the root of a thread, in the history and in changes: the number of replies that the caller can read,
+ *     without the retracted ones.
  * @property {number} [last_reply] With `replies`: the number of the last one.
  * @property {number} [omitted_bytes] The size of a body that `max_body` omits. `text` and `body_base64` are then absent.
  * @property {boolean} [placeholder] Present with `thread=none` if the caller can read replies to this message but not the message. It then
@@ -350,7 +352,7 @@
  * @property {number} thread The number of its root.
  * @property {StoredMessage | null} root Null if the caller cannot read it.
  * @property {StoredMessage | null} last_reply Null if it has no reply yet.
- * @property {number} replies The number of replies that the caller can read.
+ * @property {number} replies The number of replies that the caller can read, without the retracted ones.
  * @property {boolean} following
  * @property {number} unread The replies after the thread's mark. Own, blocked and retracted replies do not count.
  * @property {number} unread_mentions The unread replies that mention the caller or reply to its message.

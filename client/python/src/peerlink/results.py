@@ -220,6 +220,7 @@ class Conversation(TypedDict):
     muted_except: NotRequired[Literal["mentions"] | None]
     unread_mentions: NotRequired[int]
     channel: NotRequired[bool]
+    private: NotRequired[bool]
     paired_with: NotRequired[str | None]
     first_unread: NotRequired[int | None]
 

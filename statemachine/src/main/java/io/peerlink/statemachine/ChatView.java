@@ -92,6 +92,7 @@ public interface ChatView {
             long mutedUntilMs,
             boolean mutedExceptMentions,
             boolean channel,
+            boolean isPrivate,
             String pairedWith) {}
 
     /**

@@ -235,8 +235,13 @@ final class BadgeModelTest {
         assertThat(thread.unread())
                 .isEqualTo(
                         new ThreadView.Unread(unread.size(), mentions, unread.isEmpty() ? 0 : sequences.get(0), false));
-        assertThat(RoomCommands.sequences(scenario, peer, thread.conversation(), Filter.thread(thread.root())))
-                .containsAll(sequences)
+        List<TimelineView.Message> replies = RoomCommands.page(
+                        scenario, peer, thread.conversation(), Filter.thread(thread.root()))
+                .messages();
+        assertThat(replies).extracting(reply -> reply.content().firstSequence()).containsAll(sequences);
+        assertThat(replies)
+                .filteredOn(reply ->
+                        thread.rootMessage().isEmpty() || !reply.content().retracted())
                 .hasSize((int) thread.replies());
         unreadRepliesSeen += unread.size();
     }

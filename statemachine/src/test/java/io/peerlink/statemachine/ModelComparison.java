@@ -216,7 +216,16 @@ final class ModelComparison {
                 firstUnread,
                 false,
                 0,
-                new ChatView.Details("", Optional.empty(), 0, false, false, ""));
+                new ChatView.Details(
+                        "",
+                        Optional.empty(),
+                        0,
+                        false,
+                        false,
+                        Optional.ofNullable(model.groups.get(id))
+                                .filter(group -> group.isPrivate)
+                                .isPresent(),
+                        ""));
     }
 
     private void compareBlocksAndInvitations(String name, Model.Peer peer) {

@@ -169,7 +169,10 @@ final class RoomModelTest {
                     .isEqualTo(room.messages.get((int) sequence - 1).labelsFor(viewer));
             assertThat(shown.replies())
                     .isEqualTo(new TimelineView.Replies(
-                            replies.size(), replies.stream().reduce(0L, Math::max)));
+                            replies.stream()
+                                    .filter(reply -> !room.messages.get((int) (reply - 1)).retracted)
+                                    .count(),
+                            replies.stream().reduce(0L, Math::max)));
         }
         long root = room.messages.isEmpty() ? 1 : Math.max(1, any(room.messages).thread);
         for (Filter filter : List.of(Filter.ALL, Filter.WITHOUT_REPLIES, Filter.MENTIONS, Filter.thread(root))) {

@@ -89,6 +89,18 @@ final class ThreadTest {
     }
 
     @Test
+    void retractedReplyLeavesTheCountOnce() {
+        scenario.execute("alice", reply(TEAM, 1));
+        scenario.execute("alice", reply(TEAM, 1));
+
+        scenario.one(OutboxCommands.retract("alice", TEAM, 2));
+        scenario.one(OutboxCommands.retract("alice", TEAM, 2));
+
+        assertThat(replies("bob", 1)).isEqualTo(new TimelineView.Replies(1, 3));
+        assertThat(sequences("bob", Filter.thread(1))).containsExactly(2L, 3L);
+    }
+
+    @Test
     void rootThatIsPendingOutlivesItsRetractedReply() {
         scenario.execute("alice", reply(TEAM, 1));
         scenario.execute("alice", reply(TEAM, 1));

@@ -76,6 +76,18 @@ public final class Revisions {
         changed(root, message -> message.setReplies(message.getReplies() + 1).setLastReply(reply));
     }
 
+    /** Call it for the messages in this range of a run before they are retracted. A reply is alone in its range. */
+    public void retracting(long first, StoredRun run, Interval range) {
+        int offset = (int) (range.first() - first);
+        long root = run.labels(offset).getThread();
+        if (root != 0
+                && !run.isRetracted(offset)
+                && state.entry().reached(Formats.VERSION_0_9)
+                && ofMessage(transaction, conversation, root).getReplies() > 0) {
+            changed(root, message -> message.setRetractedReplies(message.getRetractedReplies() + 1));
+        }
+    }
+
     /** Records that a root has outlived some of its replies. That happens only above the floor, so clients reload in any case. */
     public void repliesTrimmed(long root, int replies) {
         ChangedMessageRecord message = ofMessage(transaction, conversation, root);
@@ -85,6 +97,8 @@ public final class Revisions {
                     key(root),
                     message.toBuilder()
                             .setReplies(message.getReplies() - replies)
+                            // Assuming that the trimmed replies were the retracted ones never hides a thread.
+                            .setRetractedReplies(Math.max(0, message.getRetractedReplies() - replies))
                             .setLastReply(LabelIndex.last(transaction, conversation, LabelIndex.ofThread(root)))
                             .build());
         }

@@ -139,10 +139,18 @@ final class ChangeReader {
 
     private Replies replies(long root, ChangedMessageRecord changed) {
         if (changed.getReplies() == 0 || (visibleFrom > 0 && root >= visibleFrom)) {
-            return new Replies(changed.getReplies(), changed.getLastReply());
+            return new Replies(changed.getReplies() - changed.getRetractedReplies(), changed.getLastReply());
         }
         // The viewer knows the root from a past membership, and must not learn of the replies that it cannot read.
-        return summary(readableReplies(root, changed.getLastReply()));
+        List<Long> readable = readableReplies(root, changed.getLastReply());
+        long retracted = changed.getRetractedReplies() == 0
+                ? 0
+                : readable.stream().filter(this::isRetracted).count();
+        return new Replies(readable.size() - retracted, summary(readable).lastSequence());
+    }
+
+    private boolean isRetracted(long sequence) {
+        return Objects.requireNonNull(messages.find(conversation, sequence)).isRetracted(sequence);
     }
 
     static Replies summary(List<Long> replies) {

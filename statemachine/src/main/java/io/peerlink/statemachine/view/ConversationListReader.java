@@ -225,6 +225,7 @@ final class ConversationListReader {
                 mute.getUntilMs(),
                 mute.getExceptMentions(),
                 group.getChannel(),
+                group.getPrivate(),
                 pairedWith.orElse(""));
     }
 }

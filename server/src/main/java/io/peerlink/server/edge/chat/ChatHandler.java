@@ -89,6 +89,7 @@ public final class ChatHandler {
                     .setUnreadIsMinimum(conversation.unreadIsMinimum())
                     .setUnreadMentions(conversation.unreadMentions())
                     .setChannel(conversation.details().channel())
+                    .setPrivate(conversation.details().isPrivate())
                     .setPairedWith(conversation.details().pairedWith())
                     .setDisplayName(hidden ? "" : conversation.details().displayName())
                     .setRevision(TimelineQueries.text(conversation.details().revision()));

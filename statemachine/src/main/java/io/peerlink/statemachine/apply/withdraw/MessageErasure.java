@@ -214,6 +214,7 @@ final class MessageErasure {
         for (Run run : window.runs()) {
             StoredRun stored = removeDroppedMentions(group, run);
             if (!run.parts().isEmpty()) {
+                run.parts().forEach(part -> new Revisions(state, group).retracting(run.first(), stored, part.range()));
                 state.messages()
                         .of(group)
                         .retract(

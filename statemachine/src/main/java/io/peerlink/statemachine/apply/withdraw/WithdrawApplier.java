@@ -98,6 +98,7 @@ public final class WithdrawApplier {
         Withdrawals withdrawals = new Withdrawals(state, conversation, run.sender(offset));
         int recipients = withdrawals.cancel(List.of(new Withdrawals.Part(message, run.noReceipts(offset))));
         if (command.getRetract() && !run.isRetracted(offset)) {
+            new Revisions(state, conversation).retracting(first, run, message);
             state.messages().of(conversation).retract(state.transaction(), first, run, List.of(message));
             withdrawals.announceRetraction(message);
             new Revisions(state, conversation).retracted(sequence);

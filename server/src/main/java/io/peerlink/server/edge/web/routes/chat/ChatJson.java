@@ -45,6 +45,8 @@ final class ChatJson {
                 summary.getUnreadMentions(),
                 "channel",
                 summary.getChannel(),
+                "private",
+                summary.getPrivate(),
                 "paired_with",
                 Json.orNull(summary.getPairedWith()),
                 "first_unread",
