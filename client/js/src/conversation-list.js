@@ -24,6 +24,7 @@ import { canBeUnread, firstUnreadOf } from "./unread.js";
  * @property {Date | undefined} mutedUntil
  * @property {"mentions" | undefined} mutedExcept what still notifies
  * @property {boolean} channel
+ * @property {boolean} private a group that peers join only by invitation
  * @property {string | undefined} pairedWith in a room for two: the other user
  */
 
@@ -268,6 +269,7 @@ function rowOf(json) {
     mutedUntil: json.muted_until ? new Date(json.muted_until) : undefined,
     mutedExcept: json.muted_except ?? undefined,
     channel: json.channel ?? false,
+    private: json.private ?? false,
     pairedWith: json.paired_with ?? undefined,
   };
   return { item, readUpTo: json.read_up_to };

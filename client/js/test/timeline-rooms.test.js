@@ -112,6 +112,19 @@ test("a room without replies skips empty pages, and its read mark covers the hid
   assert.deepEqual(requests(room, "mark_read").map((mark) => mark.up_to_sequence), ["21", "22"]);
 });
 
+test("a mark with upTo covers neither later messages nor the replies after them", async (t) => {
+  const room = await FakeRoom.open(t);
+  room.append(5);
+  room.append(1, { thread: 1 });
+  const timeline = await opened(room, { thread: "none" });
+
+  timeline.markRead({ upTo: 3 });
+  timeline.markRead({ upTo: 5 });
+
+  await eventually(() => requests(room, "mark_read").length === 2);
+  assert.deepEqual(requests(room, "mark_read").map((mark) => mark.up_to_sequence), ["3", "6"]);
+});
+
 test("a send keeps its thread and its mentions in the saved state and through the application", async (t) => {
   const room = await FakeRoom.open(t);
   room.append(1);

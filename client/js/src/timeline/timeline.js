@@ -257,13 +257,15 @@ export class Timeline {
   /**
    * Marks the messages up to the newest shown one as read, as soon as they are confirmed. A repeated call costs nothing. Unless
    * `threads` is "apart", it also covers the earlier messages that `thread` hides, and at the end of a room without replies all replies.
+   * @param {{upTo?: number}} [options] `upTo` leaves the items after this sequence unread
    */
-  markRead() {
+  markRead({ upTo = Infinity } = {}) {
     const { entries, hasOlder, hasNewer, hiddenUpTo } = this.#window;
-    if (entries.length === 0 || this.#closed) return;
+    const covered = entries.filter(({ sequence }) => sequence <= upTo);
+    if (covered.length === 0 || this.#closed) return;
     // This peer's own message needs a mark only for the sake of earlier ones.
-    const shown = entries.filter(({ message }) => canBeUnread(message, this.#host.self)).at(-1) ?? (hasOlder ? entries[0] : undefined);
-    const sequence = Math.max(shown?.sequence ?? 0, hasNewer ? 0 : hiddenUpTo);
+    const shown = covered.filter(({ message }) => canBeUnread(message, this.#host.self)).at(-1) ?? (hasOlder ? covered[0] : undefined);
+    const sequence = Math.max(shown?.sequence ?? 0, hasNewer || covered.length < entries.length ? 0 : hiddenUpTo);
     if (sequence > 0) this.#host.readMarks.see(entries[0].message.conversation, sequence, this.#isApart ? this.#window.thread : undefined);
   }
 

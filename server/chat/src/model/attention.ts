@@ -19,6 +19,10 @@ export function attention(room: ConversationItem | undefined, inThread: boolean 
   return room?.channel && !inThread ? "mentions" : "all";
 }
 
+/** Returns how many mentions ask for attention. */
+export const mentionsBadge = (counts: { unreadMentions: number }, level: ReturnType<typeof attention>) =>
+  level === "none" ? 0 : counts.unreadMentions;
+
 /** Returns the number on a badge. */
 export const badge = (
   { unread, unreadMentions }: { unread: number; unreadMentions: number },

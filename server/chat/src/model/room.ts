@@ -1,9 +1,11 @@
-import { detailsOf } from "@peerlink/ui/errors.ts";
+import { detailsOf, isTemporary } from "@peerlink/ui/errors.ts";
+import { isName } from "@peerlink/ui/format.ts";
 import { Query } from "@peerlink/ui/query.ts";
 import { undoAll } from "@peerlink/ui/store.ts";
 import type { GroupSettings, Role } from "peerlink";
 import { isAdmin, isMuted, otherPerson } from "./attention.ts";
 import { membersOf } from "./members.ts";
+import type { Readable } from "./reading.ts";
 import type { ChatSession, SessionOptions } from "./session.ts";
 import { explaining } from "./words.ts";
 
@@ -13,7 +15,7 @@ export type MuteLevel = "unmuted" | "mentions" | "muted";
 const NO_GROUP = ["NOT_FOUND", "INVALID", "FORBIDDEN", "CONFLICT"];
 
 /** A channel, a group, a direct conversation or a queue: its facts, its members, and what the user can do with it. */
-export class Room {
+export class Room implements Readable {
   readonly name: string;
   readonly members;
   readonly #session: ChatSession;
@@ -52,6 +54,21 @@ export class Room {
     return this.listed !== undefined || this.#facts.data !== undefined;
   }
 
+  /** Whether the name is neither a person's nor that of a group that the user can see. */
+  get isMissing() {
+    return !this.listed && Boolean(this.#facts.data?.isMissing);
+  }
+
+  get firstUnread() {
+    return this.isQueue ? undefined : this.listed?.firstUnread;
+  }
+
+  get readUpTo() {
+    const { listed } = this;
+    if (!listed || this.isQueue) return undefined;
+    return listed.firstUnread ? listed.firstUnread - 1 : (listed.lastMessage?.sequence ?? 0);
+  }
+
   /** Why the facts could not be read. */
   get error() {
     return this.#facts.error;
@@ -73,6 +90,10 @@ export class Room {
 
   get isChannel() {
     return this.listed?.channel ?? this.info?.channel ?? false;
+  }
+
+  get isPrivate() {
+    return this.info?.private ?? this.listed?.private ?? false;
   }
 
   get isAdmin() {
@@ -204,10 +225,23 @@ export class Room {
     const { listed } = this;
     this.#readAsGroup = listed?.group;
     const [info, isQueue = false] = await Promise.all([
-      listed?.group === false ? undefined : this.#readGroup(),
+      listed?.group === false || !isName(this.name) ? undefined : this.#readGroup(),
       listed ? false : this.#findQueue?.(this.#http, this.name).catch(() => false),
     ]);
-    return { info, isQueue };
+    const isMissing = !listed && !info && !isQueue && !(await this.#isPerson());
+    return { info, isQueue, isMissing };
+  }
+
+  async #isPerson() {
+    if (!isName(this.name)) return false;
+    try {
+      await this.#http.profile(this.name);
+      return true;
+    } catch (error) {
+      if (isTemporary(error)) throw error;
+      // A token that may not read profiles can still write to people.
+      return detailsOf(error).category !== "NOT_FOUND";
+    }
   }
 
   async #readGroup() {

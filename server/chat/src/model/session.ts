@@ -10,16 +10,19 @@ import {
   type ThreadList,
   type TimelineOptions,
 } from "peerlink";
-import { attention, badge, otherPerson } from "./attention.ts";
+import { attention, badge, mentionsBadge, otherPerson } from "./attention.ts";
+import { Copies } from "./copies.ts";
 import type { Drafts } from "./drafts.ts";
+import { readInvitations } from "./invitations.ts";
 import { roomOf } from "./messages.ts";
-import { Navigation } from "./navigation.ts";
 import { People } from "./people.ts";
+import { Places } from "./places.ts";
 import { Rooms } from "./rooms.ts";
 import type { Route } from "./routes.ts";
 import type { UserStorage } from "./storage.ts";
 import type { Tab } from "./tab.ts";
 import type { Timelines } from "./timelines.ts";
+import { UserNavigation } from "./user-navigation.ts";
 
 export interface SessionOptions {
   urls: string[];
@@ -39,9 +42,11 @@ export interface SessionOptions {
   onObstacle?: (error: unknown) => void;
 }
 
-const ROOMS_MAX = 1_000;
+/** The list stops loading here, and the sidebar then says so. */
+export const ROOMS_MAX = 20_000;
+/** A router reports the presence of this many people to a session. */
+const PRESENCE_MAX = 1_000;
 const BLOCKED_MAX = 1_000;
-const INVITATIONS_MAX = 3;
 
 /**
  * Everything that belongs to one user: the connection, the lists, the rooms, the route and the open dialogs. A change
@@ -58,10 +63,12 @@ export class ChatSession extends Store {
   readonly threads: ThreadList;
   readonly timelines: Timelines;
   readonly rooms: Rooms;
-  readonly navigation = new Navigation();
+  readonly navigation = new UserNavigation(this);
   readonly overlays = new Overlays();
-  /** The first few invitations that wait for an answer. */
-  readonly invitations = new Query(async () => (await this.http.invitations({ limit: INVITATIONS_MAX })).invitations);
+  readonly copies = new Copies(this);
+  readonly places: Places;
+  /** The invitations that wait for an answer. */
+  readonly invitations = new Query(() => readInvitations(this.http));
   /** Whether the session can move to a router at another address. */
   readonly canFailOver: boolean;
   connected = true;
@@ -94,6 +101,8 @@ export class ChatSession extends Store {
     this.threads = client.threadList();
     this.timelines = storage.timelines;
     this.rooms = new Rooms(this, isQueue);
+    this.places = new Places(this.name);
+    this.onMessagesChanged((room) => this.copies.outdate(room));
     this.canFailOver = urls.length > 1;
     this.#lastRoom = new Saved("localStorage", `${storage.prefix}last-room`, "");
     if (tab) this.navigation.attach(tab, "#");
@@ -152,12 +161,17 @@ export class ChatSession extends Store {
   counts() {
     const sum = (numbers: number[]) => numbers.reduce((total, each) => total + each, 0);
     const rooms = this.conversations.items;
-    const unreadThreads = this.threads.items.filter((thread) => thread.unread > 0);
-    const threads = sum(unreadThreads.map((thread) => badge(thread, attention(this.listed(thread.name), true))));
+    const inRooms = rooms.map((room) => [room, attention(room)] as const);
+    const inThreads = this.threads.items
+      .filter((thread) => thread.unread > 0)
+      .map((thread) => [thread, attention(this.listed(thread.name), true)] as const);
+    const threads = sum(inThreads.map(([thread, level]) => badge(thread, level)));
+    const invitations = this.invitations.data?.length ?? 0;
     return {
       threads,
-      mentions: sum([...rooms, ...unreadThreads].map((each) => each.unreadMentions)),
-      total: threads + sum(rooms.map((room) => badge(room, attention(room)))),
+      invitations,
+      mentions: sum([...inRooms, ...inThreads].map(([each, level]) => mentionsBadge(each, level))),
+      total: threads + invitations + sum(inRooms.map(([room, level]) => badge(room, level))),
     };
   }
 
@@ -200,7 +214,7 @@ export class ChatSession extends Store {
 
   #watch() {
     const peers = [...new Set(this.conversations.items.flatMap((room) => otherPerson(room) ?? []))]
-      .slice(0, ROOMS_MAX)
+      .slice(0, PRESENCE_MAX)
       .sort();
     if (peers.join() === this.#watched || this.isClosed) return;
     this.#watched = peers.join();

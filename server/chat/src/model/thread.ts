@@ -1,19 +1,22 @@
 import { Query } from "@peerlink/ui/query.ts";
 import { undoAll } from "@peerlink/ui/store.ts";
-import { fromStored, type Message } from "./messages.ts";
+import type { HttpApi } from "peerlink";
+import type { Readable } from "./reading.ts";
 import type { Room } from "./room.ts";
 import type { ChatSession } from "./session.ts";
 
-/** A thread's first message and counts, and whether the user follows it. Its replies are in a timeline. */
-export class Thread extends Query<ThreadFacts> {
+/** A thread's counts, and whether the user follows it. Its root is a copy, and its replies are in a timeline. */
+export class Thread extends Query<Awaited<ReturnType<HttpApi["thread"]>>> implements Readable {
   readonly id: string;
+  readonly conversation: string;
   readonly #session: ChatSession;
   readonly #room: string;
 
   constructor(session: ChatSession, room: Room, root: number) {
     const id = `${room.conversation}/${root}`;
-    super(readerOf(session, id));
+    super(() => session.http.thread(id, { max_body: 0 }));
     this.id = id;
+    this.conversation = room.conversation;
     this.#session = session;
     this.#room = room.name;
   }
@@ -21,6 +24,18 @@ export class Thread extends Query<ThreadFacts> {
   /** The thread's entry in the list of followed threads. */
   get listed() {
     return this.#session.threads.items.find(({ key }) => key === this.id);
+  }
+
+  get firstUnread() {
+    const { listed } = this;
+    return listed ? listed.firstUnread : (this.data?.first_unread ?? undefined);
+  }
+
+  get readUpTo() {
+    const { listed, data, firstUnread } = this;
+    if (firstUnread) return firstUnread - 1;
+    if (listed) return listed.lastReply?.sequence ?? 0;
+    return data && Number(data.last_reply?.id.split("/")[1] ?? 0);
   }
 
   override subscribe(listener: () => void) {
@@ -42,21 +57,4 @@ export class Thread extends Query<ThreadFacts> {
     await (following ? http.followThread(this.id) : http.leaveThread(this.id));
     await this.reload();
   }
-}
-
-interface ThreadFacts {
-  root: Message | undefined;
-  replies: number;
-  following: boolean;
-}
-
-/** An unchanged first message stays the same object, so that its row is not rendered again. */
-function readerOf({ http }: ChatSession, id: string) {
-  let last: { json: string; message: Message | undefined } | undefined;
-  return async (): Promise<ThreadFacts> => {
-    const { root, replies, following } = await http.thread(id, { max_body: 0 });
-    const json = JSON.stringify(root ?? null);
-    if (last?.json !== json) last = { json, message: root ? fromStored(root) : undefined };
-    return { root: last.message, replies, following };
-  };
 }

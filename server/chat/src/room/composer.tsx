@@ -152,10 +152,7 @@ export function Composer({ timeline, room, placeholder, editLast, handle }: Comp
       {completion.list}
       {draft.quote && (
         <div class="quoting">
-          <Quotation
-            id={draft.quote}
-            known={timeline.items.filter((item) => !item.pending).find(({ id }) => id === draft.quote)}
-          />
+          <Quotation id={draft.quote} />
           <IconButton
             icon="close"
             label="Remove the quotation"

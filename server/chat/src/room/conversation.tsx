@@ -22,13 +22,7 @@ export interface ConversationProps {
   start: (place: Place, editing: string | undefined) => ComponentChildren;
 }
 
-export function Conversation({
-  open: { timeline, firstUnread, target },
-  room,
-  label,
-  placeholder,
-  start,
-}: ConversationProps) {
+export function Conversation({ open: { timeline, reading }, room, label, placeholder, start }: ConversationProps) {
   const { session, host } = useChat();
   const { isAdmin, isChannel, isQueue, obstacle } = room;
   const AboveComposer = host.extras?.AboveComposer;
@@ -71,14 +65,7 @@ export function Conversation({
       onDragLeave={onDrag}
       onDrop={onDrag}
     >
-      <MessageList
-        place={place}
-        label={label}
-        start={start(place, editing)}
-        firstUnread={firstUnread}
-        target={target}
-        editing={editing}
-      />
+      <MessageList place={place} label={label} start={start(place, editing)} reading={reading} editing={editing} />
       <div class="below">
         {AboveComposer && timeline.thread === "none" && <AboveComposer room={room} />}
         {obstacle ? (

@@ -51,7 +51,7 @@ export function MessageActions({ message, place }: { message: Message; place: Pl
   return (
     <div class="actions" role="group" aria-label="Actions for this message">
       {!isQueue && <IconButton icon="react" label="React" onClick={pickReaction} />}
-      {timeline.thread === "none" && !isQueue && (
+      {timeline.thread === "none" && !place.isRoot && !isQueue && (
         <IconButton
           icon="chat"
           label="Reply in thread"

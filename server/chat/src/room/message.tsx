@@ -21,7 +21,6 @@ interface RowProps {
   place: Place;
   /** Starts an author's block. */
   first: boolean;
-  quoted?: Message;
   /** A link or a search has led here. */
   target?: boolean;
   editing?: boolean;
@@ -38,7 +37,6 @@ export function MessageRow(props: RowProps) {
     props.message,
     props.place,
     props.first,
-    props.quoted,
     props.target,
     props.editing,
     props.blocked,
@@ -47,7 +45,7 @@ export function MessageRow(props: RowProps) {
   return <Memo inputs={inputs} render={() => <Row {...props} />} />;
 }
 
-function Row({ message, place, first, quoted, target, editing, blocked, unreadReplies = 0 }: RowProps) {
+function Row({ message, place, first, target, editing, blocked, unreadReplies = 0 }: RowProps) {
   const { session, overlays, host } = useChat();
   const Footer = host.extras?.MessageFooter;
   // Only the row under the pointer or with the focus has buttons, which keeps the page small and the tab order short.
@@ -107,7 +105,7 @@ function Row({ message, place, first, quoted, target, editing, blocked, unreadRe
             </span>
           )
         )}
-        {inReplyTo && !hidden && !stored?.retracted && <Quotation id={inReplyTo} known={quoted} />}
+        {inReplyTo && !hidden && !stored?.retracted && <Quotation id={inReplyTo} />}
         {hidden ? (
           <p class="omitted">
             You blocked this person.{" "}
@@ -127,7 +125,7 @@ function Row({ message, place, first, quoted, target, editing, blocked, unreadRe
         )}
         {stored && Footer && <Footer message={stored} />}
         {stored && stored.reactions.length > 0 && <Reactions message={stored} place={place} />}
-        {stored?.replies && place.timeline.thread === "none" ? (
+        {stored?.replies && place.timeline.thread === "none" && !place.isRoot ? (
           <Link class="replies" to={{ room: place.timeline.name, thread: stored.sequence }}>
             <Icon name="chat" />
             {counted(stored.replies, "reply", "replies")}
@@ -170,7 +168,11 @@ function Status({
   const { stream, editedAt, changing, sender, states, retracted } = message;
   const mark = changing
     ? tick("sending", "clock", "Sending the change")
-    : hasTicks && sender === session.name && !retracted && !message.imported && ticks(states, isQueue);
+    : hasTicks &&
+      sender === session.name &&
+      !retracted &&
+      !message.imported &&
+      ticks(states, { isJob: isQueue, isReply: Boolean(message.thread) });
   if (!(stream || editedAt || mark)) return null;
   return (
     <span class="status">

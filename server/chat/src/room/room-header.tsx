@@ -68,8 +68,8 @@ export function RoomHeader({ room }: { room: Room }) {
   );
 }
 
-export function iconOf({ isQueue, isChannel, info }: Room) {
+export function iconOf({ isQueue, isChannel, isPrivate }: Room) {
   if (isQueue) return "queues";
-  if (info?.private) return "lock";
+  if (isPrivate) return "lock";
   return isChannel ? "hash" : "groups";
 }

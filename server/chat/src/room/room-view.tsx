@@ -4,8 +4,10 @@ import { Icon } from "@peerlink/ui/icon.tsx";
 import { Empty, Failure, Loading } from "@peerlink/ui/states.tsx";
 import { useChat } from "../context.ts";
 import { InviteDialog } from "../dialogs/on-demand.tsx";
+import type { Target } from "../model/reading.ts";
 import type { Room } from "../model/room.ts";
 import { Avatar, Name } from "../ui/person.tsx";
+import { BackToList } from "../views/page.tsx";
 import { Conversation } from "./conversation.tsx";
 import { JoinButton } from "./obstacle.tsx";
 import { useOpenTimeline } from "./open-timeline.ts";
@@ -20,6 +22,16 @@ export function RoomView({ name, thread, at }: { name: string; thread?: number; 
       <section class="room">{room.error ? <Failure error={room.error} retry={room.reload} /> : <Loading />}</section>
     );
   }
+  if (room.isMissing) {
+    return (
+      <section class="room">
+        <div class="bar narrow-only">
+          <BackToList />
+        </div>
+        <Closed room={room} />
+      </section>
+    );
+  }
   const { title, isQueue, isOutside } = room;
   return (
     <>
@@ -31,7 +43,7 @@ export function RoomView({ name, thread, at }: { name: string; thread?: number; 
           <Messages
             key={isQueue}
             room={room}
-            linked={thread ? { sequence: thread, marked: false } : at ? { sequence: at, marked: true } : undefined}
+            linked={thread ? { kind: "root", sequence: thread } : at ? { kind: "linked", sequence: at } : undefined}
           />
         )}
       </section>
@@ -40,23 +52,21 @@ export function RoomView({ name, thread, at }: { name: string; thread?: number; 
   );
 }
 
-function Messages({ room, linked }: { room: Room; linked?: { sequence: number; marked: boolean } }) {
-  const { session, host } = useChat();
-  const Unavailable = host.extras?.Unavailable;
-  const open = useOpenTimeline(
-    { name: room.name, thread: "none" },
-    room.conversation,
-    session.listed(room.name)?.firstUnread,
-    linked,
+function Closed({ room }: { room: Room }) {
+  const Unavailable = useChat().host.extras?.Unavailable;
+  return (
+    <Empty icon="lock" title="You cannot open this conversation">
+      <p>It may be private, or it may no longer exist.</p>
+      {Unavailable && <Unavailable room={room} />}
+    </Empty>
   );
+}
+
+function Messages({ room, linked }: { room: Room; linked?: Target }) {
+  const open = useOpenTimeline({ name: room.name, thread: "none" }, room, linked);
   const { timeline } = open;
   if (timeline.error?.code === "UNKNOWN_CONVERSATION" || timeline.error?.code === "NOT_A_MEMBER") {
-    return (
-      <Empty icon="lock" title="You cannot open this conversation">
-        <p>It may be private, or it may no longer exist.</p>
-        {Unavailable && <Unavailable room={room} />}
-      </Empty>
-    );
+    return <Closed room={room} />;
   }
   // Without a connection, the user can still write.
   if (!timeline.loaded && !timeline.error) return <Loading />;

@@ -1,4 +1,5 @@
 import { counted } from "@peerlink/ui/format.ts";
+import { isComposing } from "@peerlink/ui/forms.ts";
 import { useStore } from "@peerlink/ui/hooks.ts";
 import { Icon } from "@peerlink/ui/icon.tsx";
 import { Failure, Loading } from "@peerlink/ui/states.tsx";
@@ -9,46 +10,36 @@ import { Thread } from "../model/thread.ts";
 import { Link } from "../ui/link.tsx";
 import { Conversation, type ConversationProps } from "./conversation.tsx";
 import { MessageRow } from "./message.tsx";
+import type { Place } from "./message-list.tsx";
 import { useOpenTimeline } from "./open-timeline.ts";
 
 export function ThreadPane({ room, root, at }: { room: Room; root: number; at?: number }) {
   const { session, navigation, overlays } = useChat();
   const thread = useStore(useMemo(() => new Thread(session, room, root), [room.conversation]));
-  const linked = at && at !== root ? { sequence: at, marked: true } : undefined;
-  const open = useOpenTimeline(
-    { name: room.name, thread: root },
-    room.conversation,
-    thread.listed?.firstUnread,
-    linked,
-  );
+  const linked = at && at !== root ? ({ kind: "linked", sequence: at } as const) : undefined;
+  const open = useOpenTimeline({ name: room.name, thread: root }, thread, linked);
   const { timeline } = open;
 
-  const { root: message, following, replies = 0 } = thread.data ?? {};
+  const { following } = thread.data ?? {};
+  const isComplete = timeline.loaded && !timeline.hasOlder && !timeline.hasNewer;
+  const replies = isComplete
+    ? timeline.items.filter((item) => item.pending || !item.retracted).length
+    : thread.data?.replies;
   const toggle = () => thread.setFollowing(!following).catch(overlays.fail);
 
   const start: ConversationProps["start"] = (place, editing) => (
     <>
-      {message ? (
-        <div class="thread-root">
-          <MessageRow
-            message={message}
-            place={place}
-            first
-            editing={editing === message.id}
-            blocked={session.blocked.has(message.sender)}
-          />
-        </div>
-      ) : (
-        <p class="history-start">The start of this thread is not available.</p>
+      <Root id={`${room.conversation}/${timeline.root ?? root}`} place={place} editing={editing} />
+      {replies !== undefined && (
+        <p class="reply-count">
+          <span>{replies > 0 ? counted(replies, "reply", "replies") : "No replies yet"}</span>
+        </p>
       )}
-      <p class="reply-count">
-        <span>{replies > 0 ? counted(replies, "reply", "replies") : "No replies yet"}</span>
-      </p>
     </>
   );
   const isReady = (timeline.loaded || timeline.error) && (thread.data || !session.connected);
   const onKeyDown = (event: KeyboardEvent) =>
-    event.key === "Escape" && !event.isComposing && navigation.go({ room: room.name });
+    event.key === "Escape" && !isComposing(event) && navigation.go({ room: room.name });
 
   return (
     <section class="thread" aria-label="Thread" onKeyDown={onKeyDown}>
@@ -85,5 +76,24 @@ export function ThreadPane({ room, root, at }: { room: Room; root: number; at?: 
         <Loading />
       )}
     </section>
+  );
+}
+
+function Root({ id, place, editing }: { id: string; place: Place; editing: string | undefined }) {
+  const { session } = useChat();
+  const { message, timeline = place.timeline, isKnown } = useStore(useMemo(() => session.copies.get(id), [id]));
+  // A change goes through the timeline that has the message, so that both panes show it at once.
+  const rootPlace = useMemo(() => ({ ...place, timeline, isRoot: true }), [place, timeline]);
+  if (!message) return isKnown ? <p class="history-start">The start of this thread is not available.</p> : null;
+  return (
+    <div class="thread-root">
+      <MessageRow
+        message={message}
+        place={rootPlace}
+        first
+        editing={editing === id}
+        blocked={session.blocked.has(message.sender)}
+      />
+    </div>
   );
 }

@@ -33,9 +33,10 @@ export function RoomLabel({ room }: { room: ConversationItem }) {
   if (!person) {
     return (
       <>
-        <Icon name={room.channel ? "hash" : "groups"} />
+        <Icon name={!room.channel ? "groups" : room.private ? "lock" : "hash"} />
         <span class="label">
           <bdi>{room.displayName ?? room.name}</bdi>
+          {room.channel && room.private && <span class="visually-hidden"> (private)</span>}
         </span>
       </>
     );

@@ -27,6 +27,7 @@ export function MentionsView() {
               .map((message) => (
                 <MessageCard key={message.id} message={message} unread={isUnread(message)} />
               ))}
+            <li class="history-start">Older mentions, and those in quiet rooms, are only in their rooms.</li>
           </ol>
         ),
       )}

@@ -2,6 +2,7 @@
 import { useStore } from "@peerlink/ui/hooks.ts";
 import { Icon, IconButton } from "@peerlink/ui/icon.tsx";
 import { Saved } from "@peerlink/ui/saved.ts";
+import { Badge } from "@peerlink/ui/states.tsx";
 import { useState } from "preact/hooks";
 import { canNotify } from "../browser/notifier.ts";
 import { useChat } from "../context.ts";
@@ -9,10 +10,15 @@ import { Name } from "../ui/person.tsx";
 
 const declined = new Saved("localStorage", "chat.notifications-declined", false);
 
+const INVITATIONS_SHOWN = 3;
+
 export function Invitations() {
   const { session, navigation, overlays } = useChat();
   const { data = [] } = useStore(session.invitations);
-  return data.map(({ group, invited_by }) => (
+  const [showsAll, setShowsAll] = useState(false);
+  if (data.length === 0) return null;
+  const shown = showsAll ? data : data.slice(0, INVITATIONS_SHOWN);
+  const cards = shown.map(({ group, invited_by }) => (
     <div class="offer" key={group}>
       <p>
         <b>
@@ -38,6 +44,20 @@ export function Invitations() {
       </div>
     </div>
   ));
+  return (
+    <>
+      <h2 class="row">
+        Invitations <Badge count={data.length} label="waiting" />
+      </h2>
+      {cards}
+      {shown.length < data.length && (
+        <button class="item quiet" onClick={() => setShowsAll(true)}>
+          <Icon name="down" />
+          <span class="label">Show all invitations</span>
+        </button>
+      )}
+    </>
+  );
 }
 
 /** A browser asks for the permission only after a click. */

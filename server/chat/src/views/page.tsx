@@ -7,6 +7,7 @@ import { useLayoutEffect, useRef } from "preact/hooks";
 import { useChat } from "../context.ts";
 import { type Message, roomOf, routeTo } from "../model/messages.ts";
 import { Body } from "../room/body.tsx";
+import { useCopy } from "../ui/copy.ts";
 import { Link } from "../ui/link.tsx";
 import { Avatar, Name } from "../ui/person.tsx";
 
@@ -60,11 +61,12 @@ export function Page({
 }
 
 /** A message outside its room. A click anywhere but on its own links opens it in its place. */
-export function MessageCard({ message, query, unread }: { message: Message; query?: string; unread?: boolean }) {
+export function MessageCard({ message: found, query, unread }: { message: Message; query?: string; unread?: boolean }) {
   const { session, navigation } = useChat();
   useStore(session.people);
-  const route = routeTo(message, session.name);
   const card = useRef<HTMLLIElement>(null);
+  const message = useCopy(found.id, card, found).message ?? { ...found, retracted: true };
+  const route = routeTo(message, session.name);
   useLayoutEffect(() => showExcerpt(card.current?.querySelector(".text")), [message, query]);
   const onClick = (event: MouseEvent) => {
     if (!(event.target as Element).closest("a, button") && getSelection()?.isCollapsed !== false) navigation.go(route);

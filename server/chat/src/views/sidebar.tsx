@@ -8,6 +8,7 @@ import { useChat } from "../context.ts";
 import { SettingsDialog } from "../dialogs/on-demand.tsx";
 import { Switcher } from "../dialogs/switcher.tsx";
 import { attention, badge, isMuted, otherPerson } from "../model/attention.ts";
+import { ROOMS_MAX } from "../model/session.ts";
 import { Link } from "../ui/link.tsx";
 import { Avatar, Name, RoomLabel } from "../ui/person.tsx";
 import { Invitations, NotificationOffer } from "./offers.tsx";
@@ -73,6 +74,9 @@ export function Sidebar() {
             <span class="label">Find people</span>
           </button>
         </Section>
+        {conversations.hasMore && rooms.length >= ROOMS_MAX && (
+          <p class="history-start">Older conversations are neither listed nor counted. “Jump to” finds their people.</p>
+        )}
         {Items && <Items />}
         {!conversations.loaded && conversations.error ? (
           <Failure error={conversations.error} retry={() => conversations.refresh()} />

@@ -53,13 +53,22 @@ test("a change of one group reads only that group and the invitations again", as
 });
 
 test("a name that is no group is a direct conversation", async (t) => {
-  serve(t, {});
+  serve(t, { "GET /v1/peers/ann/profile": {} });
   const { session } = sessionOf(t);
   assert.equal(session.rooms.get("ann").isKnown, false);
 
   const room = await show(session, "ann");
 
   assert.deepEqual([room.isKnown, room.isGroup, room.person, room.conversation], [true, false, "ann", "ann~me"]);
+  assert.equal(room.isMissing, false);
+});
+
+test("a private channel that the user has left, and a conversation of others, are no people", async (t) => {
+  serve(t, {});
+  const { session } = sessionOf(t);
+
+  assert.equal((await show(session, "board")).isMissing, true);
+  assert.equal((await show(session, "ann~ben")).isMissing, true);
 });
 
 test("a failed read does not turn a group into a direct conversation", async (t) => {
@@ -168,7 +177,7 @@ test("only the stores of rooms on the screen are kept without a bound", async (t
   assert.notEqual(session.rooms.get("hidden"), hidden);
 });
 
-test("a thread reads again after a change in its room, and keeps an unchanged first message", async (t) => {
+test("a thread reads again after a change in its room", async (t) => {
   let replies = 1;
   const root = stored("books/7");
   serve(t, { "GET /v1/conversations/books/threads/7": () => ({ root, replies, following: true }) });
@@ -177,8 +186,6 @@ test("a thread reads again after a change in its room, and keeps an unchanged fi
   const thread = new Thread(session, session.rooms.get("books"), 7);
   thread.subscribe(() => {});
   await settle();
-  const first = thread.data?.root;
-  assert.equal(first?.id, "books/7");
 
   replies = 2;
   signals.onChanged?.({ conversation: "films" });
@@ -188,5 +195,4 @@ test("a thread reads again after a change in its room, and keeps an unchanged fi
   signals.onChanged?.({ conversation: "books" });
   await settle();
   assert.equal(thread.data?.replies, 2);
-  assert.equal(thread.data?.root, first);
 });

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { forgetUser } from "../../src/model/storage.ts";
-import { channel, direct, serve, sessionOf } from "../support/session.ts";
+import { channel, direct, serve, sessionOf, settle } from "../support/session.ts";
 import { FakeTab } from "../support/tab.ts";
 
 test("the total counts direct messages, mentions in channels and followed threads", (t) => {
@@ -15,7 +15,56 @@ test("the total counts direct messages, mentions in channels and followed thread
   );
   threads.set({ name: "books", unread: 3, unreadMentions: 0 });
 
-  assert.deepEqual(session.counts(), { threads: 3, mentions: 1, total: 10 });
+  assert.deepEqual(session.counts(), { threads: 3, invitations: 0, mentions: 1, total: 10 });
+});
+
+test("a muted room counts in no badge, and one that is muted except for mentions in all", (t) => {
+  serve(t, {});
+  const { session, conversations, threads } = sessionOf(t);
+  const mentioned = { unread: 5, unreadMentions: 2 };
+  conversations.set(
+    channel("noisy", { ...mentioned, muted: true }),
+    channel("quiet", { ...mentioned, muted: true, mutedExcept: "mentions" }),
+  );
+  threads.set({ name: "noisy", ...mentioned }, { name: "quiet", unread: 3, unreadMentions: 1 });
+
+  assert.deepEqual(session.counts(), { threads: 1, invitations: 0, mentions: 3, total: 3 });
+});
+
+test("every invitation is listed and counted, the newest first", async (t) => {
+  const invitations = [1, 2, 3, 4, 5].map((day) => ({ group: `club${day}`, invited_by: "ann", at: `2026-01-0${day}` }));
+  serve(t, {
+    "GET /v1/invitations": (url) => ({ invitations: invitations.slice(0, Number(url.searchParams.get("limit"))) }),
+  });
+  const { session } = sessionOf(t);
+
+  session.invitations.subscribe(() => {});
+  await settle();
+
+  assert.equal(session.invitations.data?.[0].group, "club5");
+  assert.equal(session.counts().total, 5);
+});
+
+test("the list keeps loading past 1,000 conversations", (t) => {
+  serve(t, {});
+  const { conversations } = sessionOf(t);
+  const loadMore = t.mock.method(conversations, "loadMore");
+
+  conversations.set(...Array.from({ length: 1_000 }, (_, index) => direct(`user${index}`)));
+
+  assert.equal(loadMore.mock.callCount(), 1);
+});
+
+test("the address of a direct message means the same message for both people, and nothing for a third", (t) => {
+  serve(t, {});
+  const { session, conversations } = sessionOf(t);
+  conversations.set(direct("ann"));
+  const address = session.navigation.href({ room: "ann", at: 7 });
+  const routeOf = (name: string) => sessionOf(t, { name, tab: new FakeTab(address) }).session.navigation.route;
+
+  assert.deepEqual(routeOf("ann"), { room: "me", thread: undefined, at: 7 });
+  assert.equal(routeOf("me").room, "ann");
+  assert.equal(routeOf("eve").room, "ann~me");
 });
 
 test("a visit starts in the last room, or else in general, or else among the channels", (t) => {

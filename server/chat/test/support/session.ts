@@ -113,10 +113,11 @@ export const direct = (name: string, fields: Partial<ConversationItem> = {}) => 
 });
 
 /** Returns a message as the HTTP API has it. */
-export const stored = (id: string, fields: Partial<StoredMessage> = {}) => ({
+export const stored = (id: string, fields: Partial<StoredMessage> = {}): StoredMessage => ({
   id,
   sender: "ann",
   sent_at: new Date().toISOString(),
+  expires_at: new Date().toISOString(),
   content_type: "text/plain",
   text: "hello",
   ...fields,

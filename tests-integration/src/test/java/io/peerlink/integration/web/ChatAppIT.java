@@ -49,7 +49,15 @@ final class ChatAppIT {
 
     @ParameterizedTest
     @ValueSource(
-            strings = {"signing-in.js", "changing-users.js", "writing.js", "composing.js", "reading.js", "rooms.js"})
+            strings = {
+                "signing-in.js",
+                "changing-users.js",
+                "writing.js",
+                "composing.js",
+                "reading.js",
+                "reading-model.js",
+                "rooms.js"
+            })
     void membersUseEveryPart(String file) throws Exception {
         run(file, Map.of());
     }
