@@ -15,6 +15,7 @@ const EDGE_MAX = 16_383;
 const PIXELS_MIN = 100 * 100;
 const HIGH_QUALITY = 0.9;
 const LOW_QUALITY = 0.7;
+const COMPRESSED = "Compressed to fit.";
 /** A file shows within this many bytes whether it is animated. */
 const INSPECTED_BYTES = 4 << 20;
 
@@ -46,7 +47,7 @@ export async function fitted(file: File, picture: ImageBitmap, bytesMax: number)
   if (result.width < width || result.height < height) {
     return { ...result, note: `Reduced to ${result.width} × ${result.height} pixels to fit.` };
   }
-  return fits ? result : { ...result, note: "Compressed to fit." };
+  return fits ? result : { ...result, note: COMPRESSED };
 }
 
 /** Gives up quality first, and then pixels. */
@@ -59,7 +60,8 @@ async function encodedToFit(picture: ImageBitmap, bytesMax: number, triesLossles
     let bytes = 0;
     for (const quality of qualities) {
       const blob = await encoded(canvas, quality);
-      if (blob.size <= bytesMax) return { blob, width: canvas.width, height: canvas.height };
+      const note = quality === qualities[0] ? undefined : COMPRESSED;
+      if (blob.size <= bytesMax) return { blob, width: canvas.width, height: canvas.height, note };
       bytes = blob.size;
     }
     // The size of a file is roughly proportional to its pixels.

@@ -36,7 +36,7 @@ export class Drafts extends Store {
     records.subscribe(() => this.changed());
   }
 
-  /** Whether the browser has failed to save the latest work. */
+  /** Whether the browser has failed to save some of the unsent work. */
   get isUnsaved() {
     return this.#records.isUnsaved;
   }

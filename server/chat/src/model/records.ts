@@ -25,11 +25,11 @@ const channelOf = (prefix: string) => new BroadcastChannel(`peerlink.${prefix}`)
  * local storage, where it stays until then. The journal has the format in which version 0.8.0 saved everything.
  */
 export class Records extends Store {
-  /** Whether the last write would not survive a reload. */
-  isUnsaved = false;
   readonly #prefix: string;
   readonly #permit: Saved<boolean | undefined>;
   readonly #records = new Map<string, { value: object; bytes: number }>();
+  /** The keys of the records that would not survive a reload. */
+  readonly #unsaved = new Set<string>();
   #batch: Batch = new Map();
   #hasDatabase = false;
   #isClosed = false;
@@ -73,6 +73,10 @@ export class Records extends Store {
     this.#records.clear();
     for (const batch of [stored ?? new Map(), ...heard, journal]) this.#apply(batch);
     if (stored && journal.size > 0) void this.#commit(journal);
+  }
+
+  get isUnsaved() {
+    return this.#unsaved.size > 0;
   }
 
   get<T>(key: string) {
@@ -121,13 +125,17 @@ export class Records extends Store {
     if (batch.size === 0 || this.#isClosed || (this.#channel && !this.#permit.value)) return;
     this.#channel?.postMessage(batch);
     const isJournaled = this.#writeJournal(batch);
-    if (this.#hasDatabase) void this.#commit(batch).then((isDone) => this.#setUnsaved(!isDone && !isJournaled));
-    else this.#setUnsaved(!isJournaled);
+    if (this.#hasDatabase) void this.#commit(batch).then((isDone) => this.#note(batch, isDone || isJournaled));
+    else this.#note(batch, isJournaled);
   }
 
-  #setUnsaved(isUnsaved: boolean) {
-    if (this.isUnsaved !== isUnsaved) this.changed();
-    this.isUnsaved = isUnsaved;
+  #note(batch: Batch, isSaved: boolean) {
+    const wasUnsaved = this.isUnsaved;
+    for (const key of batch.keys()) {
+      if (isSaved || !this.#records.has(key)) this.#unsaved.delete(key);
+      else this.#unsaved.add(key);
+    }
+    if (wasUnsaved !== this.isUnsaved) this.changed();
   }
 
   #journal(): Batch {

@@ -63,9 +63,13 @@ test("a picture that fits loses its metadata, and keeps its size", async () => {
     ["photo.jpeg", "Exif GPS"],
     ["shot.png", "eXIf GPS"],
   ]) {
-    const expected = { size: "300 × 4000", isUnchanged: false, note: undefined };
-    assert.deepEqual(await sent(picture(name, 300, 4_000, content)), expected, name);
+    const expected = { size: "60 × 4000", isUnchanged: false, note: undefined };
+    assert.deepEqual(await sent(picture(name, 60, 4_000, content)), expected, name);
   }
+});
+
+test("the sender learns that a screenshot lost quality with its metadata", async () => {
+  assert.equal((await sent(picture("shot.png", 300, 4_000, "eXIf GPS"))).note, "Compressed to fit.");
 });
 
 test("a large photo is scaled smoothly and no more than it must be, and its sender is told", async () => {

@@ -121,7 +121,10 @@ test("a file that the outbox could not save stays in the draft, and the user is 
   before.timelines.save();
   await until(() => before.drafts.isUnsaved);
   repair();
+  before.drafts.set("garden", written("saved"));
+  await committed();
 
+  assert.ok(before.drafts.isUnsaved);
   assert.equal((await tab(t)).drafts.files("lobby").length, 1);
 });
 
