@@ -18,8 +18,8 @@ const composer = (page) => page.getByRole("textbox", { name: "Message", exact: t
 const room = (page, name) => page.getByRole("navigation").getByRole("link", { name: new RegExp(`^${name}`) });
 const message = (page, text) => page.locator(".message", { hasText: text });
 
-async function open(localStorage, fragment = "") {
-  const storageState = { cookies: [], origins: [{ origin: url, localStorage }] };
+async function open(stored, fragment = "") {
+  const storageState = { cookies: [], origins: [{ ...stored, origin: url }] };
   const context = await browser.newContext({ locale: "en-US", viewport: { width: 1280, height: 800 }, storageState });
   context.setDefaultTimeout(PATIENCE_MS);
   const page = await context.newPage();
@@ -34,7 +34,7 @@ async function openEmojiPicker(page) {
 }
 
 async function save() {
-  const page = await open([], `#sign-in=${process.env.LINK}`);
+  const page = await open({ localStorage: [] }, `#sign-in=${process.env.LINK}`);
   await button(page, "Continue as Ann Lee").click();
   await room(page, "square").click();
   await message(page, "Picnic?").waitFor();
@@ -42,7 +42,7 @@ async function save() {
     const canvas = new OffscreenCanvas(300, 200);
     canvas.getContext("2d").fillRect(50, 50, 200, 100);
     const clipboardData = new DataTransfer();
-    clipboardData.items.add(new File([await canvas.convertToBlob()], "beds.png", { type: "image/png" }));
+    clipboardData.items.add(new File([await canvas.convertToBlob({ type: "image/jpeg" })], "beds.jpg", { type: "image/jpeg" }));
     input.dispatchEvent(new ClipboardEvent("paste", { clipboardData, bubbles: true, cancelable: true }));
   });
   await button(page, "Remove beds.webp").waitFor();
@@ -63,18 +63,23 @@ async function save() {
   await composer(page).fill("written offline");
   await composer(page).press("Enter");
   await message(page, "written offline").waitFor();
-  const { origins } = await page.context().storageState();
-  writeFileSync(file, JSON.stringify(origins[0].localStorage, null, 2));
+  // The local storage has a copy until the database has committed it.
+  await page.waitForFunction(() => !Object.keys(localStorage).some((key) => key.includes("/unsent.")));
+  const { origins } = await page.context().storageState({ indexedDB: true });
+  writeFileSync(file, JSON.stringify(origins[0], null, 2));
 }
 
 async function check() {
-  const localStorage = JSON.parse(readFileSync(file, "utf8"));
-  const page = await open(localStorage);
+  // An unsent message is repeated for only 23 hours, so it gets the present time.
+  const saved = JSON.parse(readFileSync(file, "utf8").replace(/(?<="at\\*": ?)\d+/g, String(Date.now())));
+  // Version 0.8.0 used only the local storage.
+  const stored = Array.isArray(saved) ? { localStorage: saved } : saved;
+  const page = await open(stored);
   // The app opens the last room of the signed-in user.
   await message(page, "The plan").waitFor();
   assert.equal(await page.locator(".root").getAttribute("data-theme"), "dark");
 
-  const { token } = JSON.parse(localStorage.find(({ name }) => name === "peerlink.chat.account").value);
+  const { token } = JSON.parse(stored.localStorage.find(({ name }) => name === "peerlink.chat.account").value);
   const history = `${url}/v1/conversations/garden/messages`;
   let sent = [];
   for (const deadline = performance.now() + PATIENCE_MS; sent.length === 0 && performance.now() < deadline; await page.waitForTimeout(100)) {

@@ -25,7 +25,7 @@ final class StoredCommunityData {
     /** The folder of the imported export. */
     static final String SLACK = StoredDataFixture.CLIENTS + "/town-slack";
 
-    /** The local storage of Ann's browser, as a JSON array of names and values. */
+    /** The local storage and the IndexedDB of Ann's browser, as Playwright saves them. */
     static final String BROWSER = StoredDataFixture.CLIENTS + "/browser.json";
 
     private static final String SQUARE = "/conversations/square";
