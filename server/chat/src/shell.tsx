@@ -1,22 +1,19 @@
 import { describe, detailsOf } from "@peerlink/ui/errors.ts";
 import { useStore } from "@peerlink/ui/hooks.ts";
 import { OverlayLayer } from "@peerlink/ui/overlay-layer.tsx";
-import { Empty, Failure, Loading } from "@peerlink/ui/states.tsx";
+import { Failure, Loading } from "@peerlink/ui/states.tsx";
 import { undoAll } from "@peerlink/ui/store.ts";
 import { useEffect, useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
 import { startNotifier } from "./browser/notifier.ts";
 import { ChatContext, type Host, useChat } from "./context.ts";
-import { NameDialog, preloadDialogs, SearchView } from "./dialogs/on-demand.tsx";
+import { NameDialog, preloadDialogs } from "./dialogs/on-demand.tsx";
 import { Switcher } from "./dialogs/switcher.tsx";
 import type { Account } from "./model/account.ts";
 import { readOwnProfile } from "./model/profile.ts";
-import { confined, type Route } from "./model/routes.ts";
+import { confined } from "./model/routes.ts";
 import type { ChatSession } from "./model/session.ts";
-import { RoomView } from "./room/room-view.tsx";
-import { BrowseView } from "./views/browse.tsx";
-import { MentionsView } from "./views/mentions.tsx";
+import { Panes } from "./panes.tsx";
 import { Sidebar } from "./views/sidebar.tsx";
-import { ThreadsView } from "./views/threads.tsx";
 
 /** The style sheet has the same width. Below it, one pane fills the screen. */
 const NARROW_PX = 720;
@@ -100,7 +97,7 @@ function Layout() {
       <OfflineBanner />
       {!host.room && <Sidebar />}
       <div class="panes" role={host.account ? "main" : undefined}>
-        {loaded ? viewOf(route) : waiting}
+        {loaded ? <Panes route={route} /> : waiting}
       </div>
     </div>
   );
@@ -117,17 +114,6 @@ function useLoaded({ conversations, threads }: ChatSession) {
     return undoAll([conversations.subscribe(update), threads.subscribe(update)]);
   }, [conversations]);
   return { loaded: status === "loaded", error: conversations.error };
-}
-
-function viewOf({ room, thread, at, view, query, within }: Route) {
-  if (room) return <RoomView key={room} name={room} thread={thread} at={at} />;
-  if (view === "search") return <SearchView query={query} within={within} />;
-  if (view) return { threads: <ThreadsView />, mentions: <MentionsView />, browse: <BrowseView /> }[view];
-  return (
-    <section class="page">
-      <Empty icon="chat" title="Choose a conversation" />
-    </section>
-  );
 }
 
 function OfflineBanner() {
@@ -154,7 +140,8 @@ function OfflineBanner() {
 /** Tells the page what its title should say. */
 function StatusReport() {
   const { session, navigation, host } = useChat();
-  for (const store of [session.conversations, session.threads, session.people, navigation]) useStore(store);
+  for (const store of [session.conversations, session.threads, session.invitations, session.people, navigation])
+    useStore(store);
   const { room, view } = navigation.route;
   const place = room && session.listed(room) ? session.titleOf(room) : view ? VIEW_NAMES[view] : "";
   const { total } = session.counts();

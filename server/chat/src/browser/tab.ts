@@ -15,7 +15,7 @@ export const browserTab: Tab = {
   },
   rewrite: (url, entry, owner) => history[entry === "push" ? "pushState" : "replaceState"]({ owner }, "", url),
   visit: (url, entry) => (entry === "push" ? location.assign(url) : location.replace(url)),
-  onFragmentChange: (listener) => listen("hashchange", listener),
+  onFragmentChange: (listener) => listen("hashchange", () => listener(history.state !== null)),
   onStorageChange: (listener) =>
     undoAll([
       listen("storage", ({ key }) => listener(key)),

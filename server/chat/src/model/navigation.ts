@@ -1,6 +1,12 @@
 import { Store } from "@peerlink/ui/store.ts";
-import { formatRoute, parseRoute, type Route } from "./routes.ts";
+import { formatRoute, parseRoute, resolved, type Route } from "./routes.ts";
 import type { Tab } from "./tab.ts";
+
+/** What the addresses of a user's direct conversations depend on. */
+interface Owner {
+  readonly name: string;
+  listed(room: string): { key: string } | undefined;
+}
 
 /**
  * A user's current route. While it is attached to a tab, it lives in the address, so that links and the Back button
@@ -10,7 +16,15 @@ export class Navigation extends Store {
   route: Route = {};
   /** Counts the navigations, so that a second click on the same link jumps again. */
   visits = 0;
+  /** Whether Back or Forward made the last navigation. */
+  hasReturned = false;
+  readonly #owner: Owner;
   #attached: { tab: Tab; base: string; stop: () => void } | undefined;
+
+  constructor(owner: Owner) {
+    super();
+    this.#owner = owner;
+  }
 
   get hasAddresses() {
     return this.#attached !== undefined;
@@ -19,9 +33,9 @@ export class Navigation extends Store {
   /** Takes the route from the tab's address, and follows it. `base` is the start of the fragment, such as `#`. */
   attach(tab: Tab, base: string) {
     this.detach();
-    const follow = () => {
+    const follow = (hasReturned = false) => {
       const { hash } = tab.url;
-      this.#show(parseRoute(hash.startsWith(`${base}/`) ? hash.slice(base.length) : ""));
+      this.#show(parseRoute(hash.startsWith(`${base}/`) ? hash.slice(base.length) : ""), hasReturned);
     };
     this.#attached = { tab, base, stop: tab.onFragmentChange(follow) };
     follow();
@@ -32,8 +46,10 @@ export class Navigation extends Store {
     this.#attached = undefined;
   }
 
+  /** An address has the id of a direct conversation, so that it means the same for both people. */
   href(route: Route) {
-    return `${this.#attached?.base ?? "#"}${formatRoute(route)}`;
+    const room = route.room && (this.#owner.listed(route.room)?.key ?? route.room);
+    return `${this.#attached?.base ?? "#"}${formatRoute({ ...route, room })}`;
   }
 
   /** Shows a route. `replace` adds no step to the browser's history. */
@@ -41,11 +57,12 @@ export class Navigation extends Store {
     const href = this.href(route);
     const tab = this.#attached?.tab;
     tab?.rewrite(href, replace || href === tab.url.hash ? "replace" : "push");
-    this.#show(route);
+    this.#show(route, false);
   }
 
-  #show(route: Route) {
-    this.route = route;
+  #show(route: Route, hasReturned: boolean) {
+    this.route = resolved(route, this.#owner.name);
+    this.hasReturned = hasReturned;
     this.visits++;
     this.changed();
   }

@@ -15,6 +15,7 @@ import { Copies } from "./copies.ts";
 import type { Drafts } from "./drafts.ts";
 import { readInvitations } from "./invitations.ts";
 import { roomOf } from "./messages.ts";
+import { Navigation } from "./navigation.ts";
 import { People } from "./people.ts";
 import { Places } from "./places.ts";
 import { Rooms } from "./rooms.ts";
@@ -22,7 +23,6 @@ import type { Route } from "./routes.ts";
 import type { UserStorage } from "./storage.ts";
 import type { Tab } from "./tab.ts";
 import type { Timelines } from "./timelines.ts";
-import { UserNavigation } from "./user-navigation.ts";
 
 export interface SessionOptions {
   urls: string[];
@@ -63,7 +63,7 @@ export class ChatSession extends Store {
   readonly threads: ThreadList;
   readonly timelines: Timelines;
   readonly rooms: Rooms;
-  readonly navigation = new UserNavigation(this);
+  readonly navigation: Navigation = new Navigation(this);
   readonly overlays = new Overlays();
   readonly copies = new Copies(this);
   readonly places: Places;

@@ -7,7 +7,8 @@ export interface Tab {
   rewrite(url: string, entry: "push" | "replace", owner?: string): void;
   /** Opens an address, as a link does. */
   visit(url: string, entry: "push" | "replace"): void;
-  onFragmentChange(listener: () => void): () => void;
+  /** The listener learns whether the entry of the history was visited before, as with Back. */
+  onFragmentChange(listener: (hasReturned: boolean) => void): () => void;
   /** Reports the changes that other tabs make to the local storage. The key is null if any may have changed. */
   onStorageChange(listener: (key: string | null) => void): () => void;
 }

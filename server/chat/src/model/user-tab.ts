@@ -22,9 +22,9 @@ export function tabOf(tab: Tab, user: string): Tab {
     visit: (url, entry) => tab.visit(url, entry),
     onFragmentChange(listener) {
       claim();
-      return tab.onFragmentChange(() => {
+      return tab.onFragmentChange((hasReturned) => {
         claim();
-        listener();
+        listener(hasReturned);
       });
     },
     onStorageChange: (listener) => tab.onStorageChange(listener),

@@ -26,7 +26,7 @@ test("an element for one room shows only that room and its search", () => {
 
 test("the route follows the address below its base", () => {
   const tab = new FakeTab("#/chat/books");
-  const navigation = new Navigation();
+  const navigation = new Navigation({ name: "me", listed: () => undefined });
   navigation.attach(tab, "#/chat");
   assert.equal(navigation.route.room, "books");
 
@@ -37,7 +37,7 @@ test("the route follows the address below its base", () => {
 
 test("only a new destination adds a step to the history", () => {
   const tab = new FakeTab();
-  const navigation = new Navigation();
+  const navigation = new Navigation({ name: "me", listed: () => undefined });
   navigation.attach(tab, "#");
 
   navigation.go({ room: "books" }, { replace: true });

@@ -95,9 +95,9 @@ test("Back returns to the position that the user left, and a link does not", (t)
   reading.close();
 
   session.navigation.go({ view: "threads" });
-  tab.visit("#/books", "replace");
+  tab.back();
   assert.deepEqual(open().target, { kind: "position", sequence: 150, offset: 30 });
 
-  session.navigation.go({ room: "books" });
+  tab.visit("#/books", "push");
   assert.equal(open().target, undefined);
 });

@@ -4,7 +4,7 @@ import type { Tab } from "../../src/model/tab.ts";
 export class FakeTab implements Tab {
   entries: string[];
   #owners: (string | undefined)[] = [undefined];
-  #listeners = new Set<() => void>();
+  #listeners = new Set<(hasReturned: boolean) => void>();
   #storageListeners = new Set<(key: string | null) => void>();
 
   constructor(fragment = "") {
@@ -28,15 +28,15 @@ export class FakeTab implements Tab {
 
   back() {
     this.#pop();
-    this.#listeners.forEach((listener) => listener());
+    this.#listeners.forEach((listener) => listener(true));
   }
 
   visit(url: string, entry: "push" | "replace") {
     this.rewrite(url, entry);
-    this.#listeners.forEach((listener) => listener());
+    this.#listeners.forEach((listener) => listener(false));
   }
 
-  onFragmentChange(listener: () => void) {
+  onFragmentChange(listener: (hasReturned: boolean) => void) {
     this.#listeners.add(listener);
     return () => void this.#listeners.delete(listener);
   }

@@ -56,6 +56,7 @@ final class ChatAppIT {
                 "composing.js",
                 "reading.js",
                 "reading-model.js",
+                "places.js",
                 "rooms.js"
             })
     void membersUseEveryPart(String file) throws Exception {
