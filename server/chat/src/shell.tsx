@@ -140,8 +140,9 @@ function OfflineBanner() {
 /** Tells the page what its title should say. */
 function StatusReport() {
   const { session, navigation, host } = useChat();
-  for (const store of [session.conversations, session.threads, session.invitations, session.people, navigation])
+  for (const store of [session.conversations, session.threads, session.invitations, session.people, navigation]) {
     useStore(store);
+  }
   const { room, view } = navigation.route;
   const place = room && session.listed(room) ? session.titleOf(room) : view ? VIEW_NAMES[view] : "";
   const { total } = session.counts();

@@ -5,8 +5,8 @@ import { HttpApi } from "../../../client/js/src/index.js";
 import { garden } from "./garden.js";
 import { button, enter, eventually, go, PHONE, profile, tokenOf, urls } from "./support.js";
 
-const SEED = Number(process.env.SEED ?? 1);
-const STEPS = Number(process.env.STEPS ?? 60);
+const SEED = Number(process.env.SEED ?? 3);
+const STEPS = Number(process.env.STEPS ?? 90);
 
 /** Runs in each page. It simulates a hidden tab, and reports the messages that a painted frame has shown. */
 function watchScreen() {
@@ -115,7 +115,7 @@ test(`no message that was never visible is read (seed ${SEED})`, async (t) => {
     const mark = await readMark();
     await Promise.all(pages.map((page) => frames(page, 2)));
     const unseen = Array.from({ length: mark }, (_, index) => index + 1).filter((each) => each > excusedUpTo && !shown.has(each));
-    assert.deepEqual(unseen, [], `read but never visible after ${history.join(", ")}`);
+    assert.deepEqual(unseen, [], `read but never visible after step ${history.length}: ${history.slice(-12).join(", ")}`);
   }
 
   await post(3);
@@ -134,6 +134,8 @@ test(`no message that was never visible is read (seed ${SEED})`, async (t) => {
   await setHidden(laptop, false);
   await actions.reload(laptop);
   await go(laptop, general);
+  await laptop.locator(".room [data-id]").first().waitFor();
+  await frames(laptop);
   await eventually(async () => {
     await actions.readOn(laptop);
     return (await listed()).unread;

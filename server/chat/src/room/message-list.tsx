@@ -47,8 +47,7 @@ export function MessageList({ place, label, start, reading, editing }: ListProps
   const [atEnd, setAtEnd] = useState(!target);
   const { items, hasOlder, hasNewer } = loaded;
 
-  // The position is read just before the rows change, because a scroll event can be a frame late.
-  if (element.current) scroller.current?.anchor.record(element.current);
+  scroller.current?.record();
   useLayoutEffect(() => {
     const created = new ReadingScroller(reading, element.current as HTMLElement, () => setAtEnd(created.anchor.atEnd));
     scroller.current = created;

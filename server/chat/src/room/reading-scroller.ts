@@ -14,6 +14,9 @@ export class ReadingScroller {
   readonly #listening = new AbortController();
   readonly #resizing = new ResizeObserver(() => this.update());
   #reached: Target | undefined;
+  /** The messages in the last painted frame, if the user was watching. */
+  #painted: number[] = [];
+  #frame = 0;
   #glance: { timer: ReturnType<typeof setTimeout>; isDue: boolean } | undefined;
 
   constructor(reading: Reading, element: HTMLElement, onMoved: () => void) {
@@ -29,11 +32,18 @@ export class ReadingScroller {
     for (const observed of [element, ...element.children]) this.#resizing.observe(observed);
   }
 
+  /** Call it just before the rows change, because a scroll event can be a frame late. */
+  record() {
+    this.#followUser();
+    this.anchor.record(this.#element);
+  }
+
   /** Call it after each render. */
   update() {
     const { anchor } = this;
     const [reading, element] = [this.#reading, this.#element];
     if (element.clientHeight === 0) return;
+    this.#followUser();
     anchor.complete = !reading.loaded.hasNewer;
     if (reading.target && !this.#hasArrived && this.#scrollTo(reading.target)) {
       this.#reached = reading.target;
@@ -51,6 +61,7 @@ export class ReadingScroller {
     this.#listening.abort();
     this.#resizing.disconnect();
     clearTimeout(this.#glance?.timer);
+    cancelAnimationFrame(this.#frame);
   }
 
   get #hasArrived() {
@@ -59,6 +70,10 @@ export class ReadingScroller {
 
   get #isWatched() {
     return !document.hidden && document.hasFocus() && getComputedStyle(this.#element).visibility === "visible";
+  }
+
+  get #isReading() {
+    return this.#hasArrived && this.#isWatched;
   }
 
   /** Returns false while the timeline has yet to reach the target. */
@@ -82,10 +97,15 @@ export class ReadingScroller {
   }
 
   #onScroll() {
-    const isByUser = this.anchor.hasMoved(this.#element);
-    this.anchor.record(this.#element);
+    this.record();
     this.#moved();
-    if (isByUser) this.#look();
+  }
+
+  /** A user who scrolls on is done with what was on the screen, however briefly. */
+  #followUser() {
+    if (!this.anchor.hasMoved(this.#element) || !this.#isReading) return;
+    this.#reading.see(this.#painted);
+    this.#lookSoon();
   }
 
   #moved() {
@@ -100,18 +120,19 @@ export class ReadingScroller {
 
   /** Looks just before the next paint, so that no badge flashes up for a message on the screen. */
   #lookSoon() {
-    if (this.#glance) return void (this.#glance.isDue = true);
-    const next = () => {
-      const isDue = this.#glance?.isDue;
-      this.#glance = undefined;
-      if (isDue) this.#lookSoon();
-    };
-    this.#glance = { timer: setTimeout(next, GLANCE_MS), isDue: false };
-    requestAnimationFrame(() => this.#look());
+    cancelAnimationFrame(this.#frame);
+    this.#frame = requestAnimationFrame(() => this.#look());
   }
 
   #look() {
-    if (this.#listening.signal.aborted || !this.#hasArrived || !this.#isWatched) return;
-    this.#reading.see(visibleIn(this.#element));
+    this.#painted = this.#isReading ? visibleIn(this.#element) : [];
+    if (this.#painted.length === 0) return;
+    if (this.#glance) return void (this.#glance.isDue = true);
+    const end = () => {
+      if (this.#glance?.isDue) this.#lookSoon();
+      this.#glance = undefined;
+    };
+    this.#glance = { timer: setTimeout(end, GLANCE_MS), isDue: false };
+    this.#reading.see(this.#painted);
   }
 }
