@@ -93,6 +93,7 @@
 /**
  * @typedef {object} Invitation
  * @property {string} group
+ * @property {string} [title] The group's title. May be empty.
  * @property {string} invited_by
  * @property {string} at
  */

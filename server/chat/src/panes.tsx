@@ -5,14 +5,15 @@ import type { Route } from "./model/routes.ts";
 import { RoomView } from "./room/room-view.tsx";
 import { BrowseView } from "./views/browse.tsx";
 import { MentionsView } from "./views/mentions.tsx";
+import { CameFrom } from "./views/page.tsx";
 import { ThreadsView } from "./views/threads.tsx";
 
 /** Shows a route. A list stays behind the room that it has led to, so that Back finds it as the user left it. */
 export function Panes({ route }: { route: Route }) {
   const { room, thread, at } = route;
-  const behind = useRef<{ list: Route; room?: string } | undefined>(undefined);
+  const behind = useRef<{ list: Route; opened?: Route } | undefined>(undefined);
   if (!room) behind.current = { list: route };
-  else if (behind.current && (behind.current.room ?? room) === room) behind.current.room = room;
+  else if (behind.current && (behind.current.opened ?? route).room === room) behind.current.opened ??= route;
   else behind.current = undefined;
   const list = behind.current?.list;
   return (
@@ -22,7 +23,11 @@ export function Panes({ route }: { route: Route }) {
           {listOf(list)}
         </div>
       )}
-      {room && <RoomView key={room} name={room} thread={thread} at={at} />}
+      {room && (
+        <CameFrom.Provider value={list?.view && { list, thread: behind.current?.opened?.thread }}>
+          <RoomView key={room} name={room} thread={thread} at={at} />
+        </CameFrom.Provider>
+      )}
     </>
   );
 }

@@ -140,7 +140,14 @@ function OfflineBanner() {
 /** Tells the page what its title should say. */
 function StatusReport() {
   const { session, navigation, host } = useChat();
-  for (const store of [session.conversations, session.threads, session.invitations, session.people, navigation]) {
+  for (const store of [
+    session.conversations,
+    session.threads,
+    session.invitations,
+    session.seenMentions,
+    session.people,
+    navigation,
+  ]) {
     useStore(store);
   }
   const { room, view } = navigation.route;

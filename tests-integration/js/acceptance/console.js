@@ -33,7 +33,7 @@ test("two users exchange a message in the console", async (t) => {
   const composer = alice.getByRole("textbox", { name: "Message", exact: true });
   await composer.fill("hello from Chromium");
   await composer.press("Enter");
-  await bob.locator('.sidebar a[href="#/chat/web-alice"]').click();
+  await bob.locator('.sidebar a[href="#/chat/web-alice~web-bob"]').click();
 
   await bob.locator(".message .text").getByText("hello from Chromium").waitFor();
   await alice.locator(".message").getByRole("img", { name: "Read", exact: true }).waitFor();

@@ -1,8 +1,8 @@
 // Where a list is after new messages and after Back, and what a view says about its state.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { garden } from "./garden.js";
-import { button, channel, click, composer, eventually, go, inspect, message, operator, sidebar } from "./support.js";
+import { garden, unique } from "./garden.js";
+import { button, click, composer, eventually, go, inspect, message, say, sidebar } from "./support.js";
 
 const bottomOf = (row) => row.evaluate((element) => Math.round(element.getBoundingClientRect().bottom));
 const sendMany = (writer, room, count, text) => Promise.all(Array.from({ length: count }, (_, index) => writer.send(room, text(index))));
@@ -23,8 +23,13 @@ test("a laptop that wakes stops at the first of 300 new messages", async (t) => 
   await button(laptop, "Newest messages").waitFor();
   await inspect(laptop, "woken");
   assert.equal(await laptop.title(), "(1) #general · Chat");
-  await click(laptop, "Newest messages");
+
+  await laptop.locator(".messages").press("End");
+  await message(laptop, "look here").waitFor();
   await eventually(() => laptop.title(), "#general · Chat");
+  await sidebar(laptop, "general unread").waitFor();
+  await click(laptop, "Mark as read");
+  await eventually(() => sidebar(laptop, "general").getByRole("img").count(), 0);
 });
 
 test("Back returns to the same place in a room and in the results of a search", async (t) => {
@@ -55,6 +60,10 @@ test("Back returns to the same place in a room and in the results of a search", 
   await phone.goBack();
   await hit.waitFor();
   assert.equal(await bottomOf(hit), hitBefore);
+  await hit.locator(".card-place").click();
+  await phone.getByLabel("Back to the list").filter({ visible: true }).click();
+  await hit.waitFor();
+  assert.equal(await bottomOf(hit), hitBefore);
 });
 
 test("a thread shows its root's reactions, and claims nothing while offline", async (t) => {
@@ -75,18 +84,39 @@ test("a thread shows its root's reactions, and claims nothing while offline", as
   await go(laptop, `${general}/2`);
   await thread.getByText("The messages appear when the connection is back.").waitFor();
   assert.doesNotMatch(await thread.innerText(), /No replies yet|not available/);
+
+  await go(laptop, "~mentions");
+  await button(laptop, "Try again").waitFor();
+  await laptop.context().setOffline(false);
+  await laptop.getByText("No mentions yet").waitFor();
 });
 
-test("a private channel looks private, and is closed after leaving it", async (t) => {
+test("a private channel has an invitation, a lock, and after a removal the message that was not sent", async (t) => {
   const { ann, cat } = await garden(t);
-  const board = await channel("board", [ann.id, cat.id]);
-  await operator.request("PATCH", `/v1/cluster/groups/${board}`, { json: { private: true } });
+  const owner = (await cat.connect()).http;
+  const board = unique("board-");
+  await owner.createGroup(board, { channel: true, private: true, title: "Правление" });
+  await owner.manage(board).invite(ann.id);
   const laptop = await ann.open(board);
-  await sidebar(laptop, "board \\(private\\)").waitFor();
 
-  await (await ann.connect()).http.leaveGroup(board);
-  await laptop.reload();
+  await laptop.locator(".room").getByText("invited you to Правление").waitFor();
+  await eventually(() => laptop.title(), "(1) Chat");
+  await click(laptop.locator(".room"), "Join");
+  await sidebar(laptop, "Правление \\(private\\)").waitFor();
+  await composer(laptop).waitFor();
 
+  await laptop.context().setOffline(true);
+  await laptop.getByText("Reconnecting").waitFor();
+  await say(laptop, "the minutes");
+  await owner.manage(board).remove(ann.id);
+  await go(laptop, "~threads");
+  await laptop.context().setOffline(false);
+  await laptop.getByRole("navigation").getByText("Not sent: the minutes").waitFor();
+  await inspect(laptop, "refused");
+
+  await go(laptop, board);
   await laptop.getByText("You cannot open this conversation").waitFor();
   assert.equal(await composer(laptop).count(), 0);
+  await click(laptop.locator(".room"), "Discard");
+  await laptop.getByText("Not sent").waitFor({ state: "detached" });
 });

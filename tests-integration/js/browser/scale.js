@@ -57,7 +57,7 @@ test("a list of 1,000 conversations renders only the most recent ones", async (t
   await message(page, "hello fan-0").waitFor();
   await say(page, "again");
 
-  await eventually(() => rows.first().getAttribute("href"), "#/chat/fan-0");
+  await eventually(() => rows.first().getAttribute("href"), "#/chat/fan-0~popular");
   assert.ok((await rows.count()) < 40);
 });
 

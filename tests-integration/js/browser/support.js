@@ -77,7 +77,8 @@ export const click = (scope, name) => button(scope, name).click();
 export const dialog = (page) => page.getByRole("dialog").last();
 export const view = (page, name) => page.getByRole("navigation", { name: "Views" }).getByRole("link", { name: new RegExp(`^${name}`) }).click();
 export const account = (page, name) => page.locator("button.me", { hasText: name });
-export const conversation = (page, name) => page.locator(`.sidebar a[href="#/chat/${name}"]`);
+/** The address of a direct conversation has both names. */
+export const conversation = (page, name) => page.locator(`.sidebar a.item:is([href="#/chat/${name}"], [href^="#/chat/${name}~"], [href$="~${name}"]:not([href^="#/chat/~"]))`);
 export const unread = (page, name, count) => conversation(page, name).locator(".badge", { hasText: new RegExp(`^${count} unread`) }).waitFor();
 export const message = (page, text) => page.locator(".message[data-id]", { has: page.locator(".text").getByText(text, { exact: true }) });
 export const ticks = (page, text, state) => message(page, text).getByRole("img", { name: state, exact: true }).waitFor();

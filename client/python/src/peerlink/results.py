@@ -304,6 +304,7 @@ class GroupPage(TypedDict):
 
 class Invitation(TypedDict):
     group: str
+    title: NotRequired[str]
     invited_by: str
     at: str
 

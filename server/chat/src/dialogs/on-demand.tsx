@@ -1,5 +1,5 @@
 // Dialogs whose code is loaded when they are first opened. Import them from here, and not from their own modules.
-import { usePoll } from "@peerlink/ui/hooks.ts";
+import { usePoll, useStore } from "@peerlink/ui/hooks.ts";
 import { Empty, Loading } from "@peerlink/ui/states.tsx";
 import type { FunctionComponent } from "preact";
 import { useLayoutEffect, useState } from "preact/hooks";
@@ -24,12 +24,12 @@ export const SettingsDialog = onDemand(() =>
 );
 
 export function SearchView(props: { query?: string; within?: string }) {
-  const { data: rare, error } = usePoll(loadRare, []);
+  const { data: rare, error } = usePoll(loadRare, [useStore(useChat().session).connected]);
   if (rare) return <rare.SearchView {...props} />;
   if (!error) return <Loading />;
   return (
     <Empty icon="alert" title="The search could not be loaded">
-      <p>Check your connection, and reload the page.</p>
+      <p>It opens when the connection is back. If it does not, reload the page.</p>
       <Link class="button" to={{}}>
         Back
       </Link>

@@ -1,4 +1,5 @@
 // Finds out whom a text means by the names that were typed or pasted, and not chosen from the list.
+import { folded } from "@peerlink/ui/format.ts";
 import type { Draft } from "./drafts.ts";
 import { parseMarkdown, proseOf } from "./markup.ts";
 import { comparable, findMentions, mentionsIn, type Named, signsIn } from "./mentions.ts";
@@ -6,6 +7,8 @@ import type { People } from "./people.ts";
 
 export const MENTIONS_MAX = 50;
 const FOUND_MAX = 100;
+/** Other chats notify a whole room of these. */
+const EVERYONE = /^(all|channel|everyone|here)$/i;
 
 /** The people that a search for the start of a name has found. */
 interface Found {
@@ -53,7 +56,11 @@ export class Addressees {
     const words = this.#unmatched([...this.#draft.picked, ...this.#known()]).map(([first]) => first);
     const mayBeSomeone = (word: string) => {
       const found = this.#found.get(word);
-      return !found || [...found.members, ...found.others].some(([name]) => wordsOf(name).includes(comparable(word)));
+      return (
+        EVERYONE.test(word) ||
+        !found ||
+        [...found.members, ...found.others].some(([name]) => wordsOf(name).includes(folded(word)))
+      );
     };
     return [...new Set(words)].filter(mayBeSomeone);
   }
@@ -95,4 +102,4 @@ export class Addressees {
   }
 }
 
-const wordsOf = (name: string) => comparable(name).split(/[^\p{L}\p{M}\p{N}]+/u);
+const wordsOf = (name: string) => folded(name).split(/[^\p{L}\p{M}\p{N}]+/u);

@@ -40,5 +40,6 @@ export function isUnreadBy(session: ChatSession, { id, conversation, thread, seq
   const counts = thread
     ? session.threads.items.find(({ key }) => key === `${conversation}/${thread}`)
     : session.listed(roomOf(id, session.name));
-  return sequence >= (counts?.firstUnread ?? Infinity);
+  if (!counts?.firstUnread) return false;
+  return sequence >= counts.firstUnread && !session.seenMentions.has(counts.key, sequence);
 }

@@ -42,6 +42,7 @@ export function signsIn(prose: string, sign = "@") {
 
 /**
  * Finds the names in prose. At each sign, the longest name that fits wins, so "@Ann Lee" does not mention Ann.
+ * Accents matter only if they tell two names apart.
  * @param candidates of equal names, the first wins
  */
 export function findMentions(prose: string, candidates: Named[], sign = "@") {
@@ -50,21 +51,25 @@ export function findMentions(prose: string, candidates: Named[], sign = "@") {
   const longestFirst = candidates.filter(([name]) => name).sort(([one], [other]) => other.length - one.length);
   for (const start of signsIn(prose, sign)) {
     if (start < (found.at(-1)?.end ?? 0)) continue;
-    const fits = ([name]: Named) => {
-      const end = start + 1 + name.length;
-      const after = prose.slice(end, end + 2);
-      return isSameName(prose.slice(start + 1, end), name) && (!GLUED_AFTER.test(after) || UNSPACED.test(after));
-    };
-    const match = longestFirst.find(fits);
+    const typedAs = (name: string) => prose.slice(start + 1, start + 1 + name.length);
+    const fitting = longestFirst.filter(([name]) => {
+      const after = prose.slice(start + 1 + name.length, start + 3 + name.length);
+      return isSimilar(typedAs(name), name) && (!GLUED_AFTER.test(after) || UNSPACED.test(after));
+    });
+    const longest = fitting.filter(([name]) => name.length === fitting[0][0].length);
+    const exact = longest.find(([name]) => isSameName(typedAs(name), name));
+    const isClear = longest.every(([name]) => isSameName(name, longest[0][0]));
+    const match = exact ?? (isClear ? longest[0] : undefined);
     if (match) found.push({ start, end: start + 1 + match[0].length, peer: match[1] });
   }
   return found;
 }
 
-/** Text that is copied from a web page often has non-breaking spaces. */
-export const comparable = (name: string) => name.toLowerCase().replaceAll("\u00a0", " ");
+/** Text that is copied from a web page often has non-breaking spaces, and a phone curls apostrophes. */
+export const comparable = (name: string) => name.toLowerCase().replaceAll("\u00a0", " ").replaceAll("’", "'");
 
 const isSameName = (one: string, other: string) => comparable(one) === comparable(other);
+const isSimilar = (one: string, other: string) => folded(comparable(one)) === folded(comparable(other));
 
 /**
  * Returns the people whom a text mentions outside its code and its links.
@@ -81,4 +86,20 @@ export function mentionsIn(text: string, picked: Named[], known: Named[]) {
     }),
   );
   return [...new Set(peers)];
+}
+
+/**
+ * Returns the names under which a text mentions people who have changed their names since. It guesses only if each such
+ * person has one at sign left over, and does not tell several of them apart.
+ */
+export function formerNames(text: string, current: Named[]): Named[] {
+  const found = proseOf(parseMarkdown(text)).map((prose) => ({ prose, mentions: findMentions(prose, current) }));
+  const shown = new Set(found.flatMap(({ mentions }) => mentions.map(({ peer }) => peer)));
+  const missing = [...new Set(current.map(([, peer]) => peer))].filter((peer) => !shown.has(peer));
+  const names = found.flatMap(({ prose, mentions }) =>
+    signsIn(prose)
+      .filter((sign) => !mentions.some(({ start }) => start === sign))
+      .flatMap((sign) => /^\p{L}[\p{L}\p{M}]*(?: \p{Lu}[\p{L}\p{M}]+)?/u.exec(prose.slice(sign + 1, sign + 80)) ?? []),
+  );
+  return names.length === missing.length ? names.map((name) => [name, missing.length === 1 ? missing[0] : ""]) : [];
 }

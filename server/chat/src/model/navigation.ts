@@ -52,6 +52,14 @@ export class Navigation extends Store {
     return `${this.#attached?.base ?? "#"}${formatRoute({ ...route, room })}`;
   }
 
+  /** Returns the route that an address names, if it is one of this page's. */
+  routeAt(address: string) {
+    if (!this.#attached) return undefined;
+    const { tab, base } = this.#attached;
+    const start = `${tab.url.origin}${tab.url.pathname}${base}`;
+    return address.startsWith(`${start}/`) ? parseRoute(address.slice(start.length)) : undefined;
+  }
+
   /** Shows a route. `replace` adds no step to the browser's history. */
   go(route: Route, { replace = false } = {}) {
     const href = this.href(route);

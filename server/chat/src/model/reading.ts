@@ -1,5 +1,5 @@
 import { Store, undoAll } from "@peerlink/ui/store.ts";
-import type { Timeline } from "peerlink";
+import type { ConversationItem, ThreadItem, Timeline } from "peerlink";
 import type { Position } from "./places.ts";
 import { type Loaded, type ReadProgress, storedOf } from "./read-progress.ts";
 import { formatRoute } from "./routes.ts";
@@ -16,6 +16,7 @@ export interface Readable {
   /** The routers count no message up to this sequence as unread. Undefined if that is not known. */
   readonly readUpTo: number | undefined;
   readonly firstUnread: number | undefined;
+  readonly listed: ConversationItem | ThreadItem | undefined;
   subscribe(listener: () => void): () => void;
 }
 
@@ -131,6 +132,7 @@ export class Reading extends Store {
     this.#hasLooked = true;
     this.#progress.see(sequences);
     this.#advance();
+    this.#noteMentions(sequences);
     if (skipped !== this.skipped) this.changed();
   }
 
@@ -215,6 +217,17 @@ export class Reading extends Store {
     const isAtEnd = !this.#loaded.hasNewer && upTo >= (storedOf(this.#loaded).at(-1)?.sequence ?? 0);
     if (isAtEnd) this.#sendMark();
     else if (upTo !== before) this.#markTimer ??= setTimeout(() => this.#sendMark(), MARK_DELAY_MS);
+  }
+
+  #noteMentions(seen: number[]) {
+    const { name, blocked, seenMentions } = this.#session;
+    const { listed } = this.#source;
+    const mentions = storedOf(this.#loaded).filter(
+      ({ sequence, sender, mentions }) =>
+        mentions?.includes(name) && sender !== name && !blocked.has(sender) && seen.includes(sequence),
+    );
+    const waiting = mentions.map(({ sequence }) => sequence).filter((each) => each > (this.#progress.upTo ?? Infinity));
+    if (listed) seenMentions.add(listed, waiting);
   }
 
   #markRead(upTo: number | undefined) {

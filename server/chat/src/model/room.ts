@@ -1,4 +1,4 @@
-import { detailsOf, isTemporary } from "@peerlink/ui/errors.ts";
+import { detailsOf } from "@peerlink/ui/errors.ts";
 import { isName } from "@peerlink/ui/format.ts";
 import { Query } from "@peerlink/ui/query.ts";
 import { undoAll } from "@peerlink/ui/store.ts";
@@ -54,9 +54,9 @@ export class Room implements Readable {
     return this.listed !== undefined || this.#facts.data !== undefined;
   }
 
-  /** Whether the name is neither a person's nor that of a group that the user can see. */
-  get isMissing() {
-    return !this.listed && Boolean(this.#facts.data?.isMissing);
+  /** Whether this is a private group of which the user is not a member, or a conversation of two others. */
+  get isClosed() {
+    return !this.listed && Boolean(this.#facts.data?.isClosed);
   }
 
   get firstUnread() {
@@ -228,26 +228,15 @@ export class Room implements Readable {
       listed?.group === false || !isName(this.name) ? undefined : this.#readGroup(),
       listed ? false : this.#findQueue?.(this.#http, this.name).catch(() => false),
     ]);
-    const isMissing = !listed && !info && !isQueue && !(await this.#isPerson());
-    return { info, isQueue, isMissing };
-  }
-
-  async #isPerson() {
-    if (!isName(this.name)) return false;
-    try {
-      await this.#http.profile(this.name);
-      return true;
-    } catch (error) {
-      if (isTemporary(error)) throw error;
-      // A token that may not read profiles can still write to people.
-      return detailsOf(error).category !== "NOT_FOUND";
-    }
+    const isClosed = info === "closed" || !isName(this.name);
+    return { info: info === "closed" ? undefined : info, isQueue, isClosed: isClosed && !isQueue };
   }
 
   async #readGroup() {
     try {
       return await this.#http.group(this.name);
     } catch (error) {
+      if (detailsOf(error).code === "NOT_A_MEMBER") return "closed";
       if (NO_GROUP.includes(detailsOf(error).category ?? "")) return undefined;
       throw error;
     }

@@ -20,6 +20,7 @@ import { People } from "./people.ts";
 import { Places } from "./places.ts";
 import { Rooms } from "./rooms.ts";
 import type { Route } from "./routes.ts";
+import { SeenMentions } from "./seen-mentions.ts";
 import type { UserStorage } from "./storage.ts";
 import type { Tab } from "./tab.ts";
 import type { Timelines } from "./timelines.ts";
@@ -67,6 +68,7 @@ export class ChatSession extends Store {
   readonly overlays = new Overlays();
   readonly copies = new Copies(this);
   readonly places: Places;
+  readonly seenMentions: SeenMentions;
   /** The invitations that wait for an answer. */
   readonly invitations = new Query(() => readInvitations(this.http));
   /** Whether the session can move to a router at another address. */
@@ -102,6 +104,8 @@ export class ChatSession extends Store {
     this.timelines = storage.timelines;
     this.rooms = new Rooms(this, isQueue);
     this.places = new Places(this.name);
+    this.seenMentions = new SeenMentions(storage.prefix);
+    for (const list of [this.conversations, this.threads]) list.subscribe((items) => this.seenMentions.follow(items));
     this.onMessagesChanged((room) => this.copies.outdate(room));
     this.canFailOver = urls.length > 1;
     this.#lastRoom = new Saved("localStorage", `${storage.prefix}last-room`, "");
@@ -161,10 +165,10 @@ export class ChatSession extends Store {
   counts() {
     const sum = (numbers: number[]) => numbers.reduce((total, each) => total + each, 0);
     const rooms = this.conversations.items;
-    const inRooms = rooms.map((room) => [room, attention(room)] as const);
+    const inRooms = rooms.map((room) => [this.seenMentions.subtractFrom(room), attention(room)] as const);
     const inThreads = this.threads.items
       .filter((thread) => thread.unread > 0)
-      .map((thread) => [thread, attention(this.listed(thread.name), true)] as const);
+      .map((thread) => [this.seenMentions.subtractFrom(thread), attention(this.listed(thread.name), true)] as const);
     const threads = sum(inThreads.map(([thread, level]) => badge(thread, level)));
     const invitations = this.invitations.data?.length ?? 0;
     return {

@@ -1,3 +1,4 @@
+import { Store } from "@peerlink/ui/store.ts";
 import type { PeerLinkClient, Timeline, TimelineOptions } from "peerlink";
 import { nextOrder, type Records } from "./records.ts";
 
@@ -34,7 +35,7 @@ const recordOf = (key: string) => `unsent.${key}`;
  * room. Each unfinished write is a record, which the next page and every other tab continue. If several repeat it, its
  * key makes it arrive once.
  */
-export class Timelines {
+export class Timelines extends Store {
   readonly #client: PeerLinkClient;
   readonly #records: Records;
   readonly #options: TimelineOptions;
@@ -43,6 +44,7 @@ export class Timelines {
   #timer: ReturnType<typeof setTimeout> | undefined;
 
   constructor(client: PeerLinkClient, records: Records, functions: Pick<TimelineOptions, "send" | "edit">) {
+    super();
     this.#client = client;
     this.#records = records;
     this.#options = { ...functions, threads: "apart", typing: true, maxBody: 0 };
@@ -66,6 +68,15 @@ export class Timelines {
     const close = this.keep(held.timeline);
     this.#adopt(held, this.#unsent());
     return { timeline: held.timeline, close };
+  }
+
+  /** The messages that the routers have refused, in whichever room. */
+  get refused() {
+    const all = [...this.#held].flatMap(({ timeline }) =>
+      timeline.items.filter((item) => item.pending && item.error && !item.repeats).map((item) => ({ timeline, item })),
+    );
+    // Two timelines can hold the same write.
+    return [...new Map(all.map((each) => [each.item.key, each])).values()];
   }
 
   /** Keeps a timeline open until the returned function is called, even if its view closes. */
@@ -136,6 +147,7 @@ export class Timelines {
       const isDue = saved.has(write.key) ? record && saved.get(write.key) !== write.error : !record;
       if (isDue) this.#records.set(recordOf(write.key), { place, order: record?.order ?? nextOrder(), write });
     }
+    if ([...saved.values(), ...held.saved.values()].some(Boolean)) this.changed();
     const ended = [...saved.keys()].filter((key) => !held.saved.has(key));
     for (const key of ended) this.#records.set(recordOf(key), false);
     // Another timeline of this tab may have the same writes.

@@ -5,6 +5,7 @@ import { useMemo, useState } from "preact/hooks";
 import { useChat } from "../context.ts";
 import { channelNamesOf } from "../model/channel-names.ts";
 import { CHARACTERS_MAX } from "../model/markup.ts";
+import { formerNames } from "../model/mentions.ts";
 import { isPicture, isSealed, isText, mediaType } from "../model/messages.ts";
 import { linkingChannels } from "../text/channel-links.tsx";
 import { codeBlock, renderMarkdown } from "../text/markdown.tsx";
@@ -33,7 +34,7 @@ export function Body({ message, query }: { message: TimelineItem; query?: string
 }
 
 function Text({
-  message: { text, contentType, mentions = [] },
+  message: { text, contentType, mentions = [], inReplyTo },
   query = "",
 }: {
   message: TimelineItem;
@@ -50,12 +51,21 @@ function Text({
   ]);
   const length = useMemo(() => (text.length > WORD_MAX ? shownLength(text) : text.length), [text]);
   const nodes = () => {
-    const decorate = linkingChannels(channels, decorator(names, self, query));
-    const mark = decorator([], self, query);
     const shown = whole ? text : text.slice(0, length);
+    // A quotation mentions its author without naming anyone.
+    const former = names.length > 0 && !inReplyTo ? formerNames(shown, names) : [];
+    const decorate = linkingChannels(channels, decorator([...names, ...former], self, query));
+    const mark = decorator([], self, query);
     const type = mediaType(contentType);
     if (/json|xml|yaml/.test(type)) return codeBlock(shown, mark);
     return (type === "text/markdown" ? renderMarkdown : renderPlain)(shown, decorate, mark);
+  };
+  const followOwnLink = (event: MouseEvent) => {
+    const href = (event.target as Element).closest("a[target]")?.getAttribute("href");
+    const route = href && !event.ctrlKey && !event.metaKey && !event.shiftKey && session.navigation.routeAt(href);
+    if (!route) return;
+    event.preventDefault();
+    session.navigation.go(route);
   };
   const isEmoji =
     text.length <= 16 && /^(?:\p{Extended_Pictographic}|\p{Emoji_Modifier}|\u200d|\ufe0f| )+$/u.test(text);
@@ -63,7 +73,11 @@ function Text({
     <>
       <Memo
         inputs={[text, contentType, names.join("\n"), channels.join("\n"), query, whole]}
-        render={() => <div class={isEmoji ? "text large" : "text"}>{nodes()}</div>}
+        render={() => (
+          <div class={isEmoji ? "text large" : "text"} onClick={followOwnLink}>
+            {nodes()}
+          </div>
+        )}
       />
       {text.length > length && !whole && (
         <button class="text-button" onClick={() => setWhole(true)}>

@@ -96,6 +96,11 @@ export function MessageList({ place, label, start, reading, editing }: ListProps
     );
   });
 
+  const onKeyDown = (event: KeyboardEvent) => {
+    if (event.key !== "End" || (event.target as Element).matches("textarea")) return moveAmongMessages(event);
+    event.preventDefault();
+    reading.jumpTo({ kind: "end" });
+  };
   return (
     <div class="history">
       <div
@@ -105,7 +110,7 @@ export function MessageList({ place, label, start, reading, editing }: ListProps
         aria-live={atEnd ? "polite" : "off"}
         aria-label={label}
         tabindex={0}
-        onKeyDown={moveAmongMessages}
+        onKeyDown={onKeyDown}
       >
         <div class="messages-content">
           {hasOlder ? (

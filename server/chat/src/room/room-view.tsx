@@ -7,7 +7,9 @@ import { InviteDialog } from "../dialogs/on-demand.tsx";
 import type { Target } from "../model/reading.ts";
 import type { Room } from "../model/room.ts";
 import { Avatar, Name } from "../ui/person.tsx";
+import { InvitationCard } from "../views/offers.tsx";
 import { BackToList } from "../views/page.tsx";
+import { RefusedMessages } from "../views/refused.tsx";
 import { Conversation } from "./conversation.tsx";
 import { JoinButton } from "./obstacle.tsx";
 import { useOpenTimeline } from "./open-timeline.ts";
@@ -22,7 +24,7 @@ export function RoomView({ name, thread, at }: { name: string; thread?: number; 
       <section class="room">{room.error ? <Failure error={room.error} retry={room.reload} /> : <Loading />}</section>
     );
   }
-  if (room.isMissing) {
+  if (room.isClosed) {
     return (
       <section class="room">
         <div class="bar narrow-only">
@@ -53,10 +55,20 @@ export function RoomView({ name, thread, at }: { name: string; thread?: number; 
 }
 
 function Closed({ room }: { room: Room }) {
-  const Unavailable = useChat().host.extras?.Unavailable;
+  const { session, host } = useChat();
+  const Unavailable = host.extras?.Unavailable;
+  const invitation = useStore(session.invitations).data?.find(({ group }) => group === room.name);
+  if (invitation) {
+    return (
+      <Empty icon="lock" title="Join to read this conversation">
+        <InvitationCard invitation={invitation} />
+      </Empty>
+    );
+  }
   return (
     <Empty icon="lock" title="You cannot open this conversation">
       <p>It may be private, or it may no longer exist.</p>
+      <RefusedMessages isShown={(name) => name === room.name} />
       {Unavailable && <Unavailable room={room} />}
     </Empty>
   );
@@ -65,7 +77,9 @@ function Closed({ room }: { room: Room }) {
 function Messages({ room, linked }: { room: Room; linked?: Target }) {
   const open = useOpenTimeline({ name: room.name, thread: "none" }, room, linked);
   const { timeline } = open;
-  if (timeline.error?.code === "UNKNOWN_CONVERSATION" || timeline.error?.code === "NOT_A_MEMBER") {
+  // A deleted group is known only by its messages.
+  const wasGroup = room.person && timeline.items.some((item) => !item.pending && item.group);
+  if (wasGroup || timeline.error?.code === "UNKNOWN_CONVERSATION" || timeline.error?.code === "NOT_A_MEMBER") {
     return <Closed room={room} />;
   }
   // Without a connection, the user can still write.

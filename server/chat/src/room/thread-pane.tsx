@@ -3,11 +3,12 @@ import { isComposing } from "@peerlink/ui/forms.ts";
 import { useStore } from "@peerlink/ui/hooks.ts";
 import { Icon } from "@peerlink/ui/icon.tsx";
 import { Failure, Loading } from "@peerlink/ui/states.tsx";
-import { useMemo } from "preact/hooks";
+import { useContext, useMemo } from "preact/hooks";
 import { useChat } from "../context.ts";
 import type { Room } from "../model/room.ts";
 import { Thread } from "../model/thread.ts";
 import { Link } from "../ui/link.tsx";
+import { BackToList, CameFrom } from "../views/page.tsx";
 import { Conversation, type ConversationProps } from "./conversation.tsx";
 import { MessageRow } from "./message.tsx";
 import type { Place } from "./message-list.tsx";
@@ -19,6 +20,7 @@ export function ThreadPane({ room, root, at }: { room: Room; root: number; at?: 
   const linked = at && at !== root ? ({ kind: "linked", sequence: at } as const) : undefined;
   const open = useOpenTimeline({ name: room.name, thread: root }, thread, linked);
   const { timeline } = open;
+  const cameFrom = useContext(CameFrom);
 
   const { following } = thread.data ?? {};
   const isComplete = timeline.loaded && !timeline.hasOlder && !timeline.hasNewer;
@@ -44,13 +46,19 @@ export function ThreadPane({ room, root, at }: { room: Room; root: number; at?: 
   return (
     <section class="thread" aria-label="Thread" onKeyDown={onKeyDown}>
       <div class="bar">
-        <Link class="icon-button narrow-only" to={{ room: room.name }} aria-label="Back to the conversation">
-          <Icon name="back" />
-        </Link>
+        {cameFrom?.thread === root ? (
+          <BackToList />
+        ) : (
+          <Link class="icon-button narrow-only" to={{ room: room.name }} aria-label="Back to the conversation">
+            <Icon name="back" />
+          </Link>
+        )}
         <div class="two-lines">
           <h2>Thread</h2>
           <span>
-            <bdi>{room.title}</bdi>
+            <Link to={{ room: room.name }}>
+              <bdi>{room.title}</bdi>
+            </Link>
           </span>
         </div>
         {thread.data && (

@@ -11,7 +11,8 @@ export function MentionsView() {
   const { session } = useChat();
   useStore(session.conversations);
   useStore(session.threads);
-  const mentions = usePoll(() => readMentions(session), [session.counts().mentions]);
+  useStore(session.seenMentions);
+  const mentions = usePoll(() => readMentions(session), [session.counts().mentions, useStore(session).connected]);
   const isUnread = (message: Message) => isUnreadBy(session, message);
   return (
     <Page icon="at" title="Mentions">

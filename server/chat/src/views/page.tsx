@@ -2,20 +2,25 @@
 import { clockOrDate, dateTime } from "@peerlink/ui/format.ts";
 import { useStore } from "@peerlink/ui/hooks.ts";
 import { Icon } from "@peerlink/ui/icon.tsx";
-import type { ComponentChildren } from "preact";
-import { useLayoutEffect, useRef } from "preact/hooks";
+import { type ComponentChildren, createContext } from "preact";
+import { useContext, useLayoutEffect, useRef } from "preact/hooks";
 import { useChat } from "../context.ts";
 import { type Message, roomOf, routeTo } from "../model/messages.ts";
+import type { Route } from "../model/routes.ts";
 import { Body } from "../room/body.tsx";
 import { useCopy } from "../ui/copy.ts";
 import { Link } from "../ui/link.tsx";
 import { Avatar, Name } from "../ui/person.tsx";
 
-/** On a phone, the list of conversations is a screen of its own. */
+/** The list that has led to the open room, and the thread that it has opened there. */
+export const CameFrom = createContext<{ list: Route; thread?: number } | undefined>(undefined);
+
+/** On a phone, each list is a screen of its own. */
 export function BackToList() {
+  const list = useContext(CameFrom)?.list ?? {};
   return (
     !useChat().host.room && (
-      <Link class="icon-button narrow-only" to={{}} aria-label="Back to the list">
+      <Link class="icon-button narrow-only" to={list} aria-label="Back to the list">
         <Icon name="back" />
       </Link>
     )
@@ -65,7 +70,8 @@ export function MessageCard({ message: found, query, unread }: { message: Messag
   const { session, navigation } = useChat();
   useStore(session.people);
   const card = useRef<HTMLLIElement>(null);
-  const message = useCopy(found.id, card, found).message ?? { ...found, retracted: true };
+  const copy = useCopy(found.id, card, found);
+  const message = copy.message ?? (copy.isKnown ? { ...found, retracted: true } : found);
   const route = routeTo(message, session.name);
   useLayoutEffect(() => showExcerpt(card.current?.querySelector(".text")), [message, query]);
   const onClick = (event: MouseEvent) => {

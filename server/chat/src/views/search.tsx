@@ -1,3 +1,4 @@
+import { describe, detailsOf, isTemporary } from "@peerlink/ui/errors.ts";
 import { counted } from "@peerlink/ui/format.ts";
 import { fieldsOf } from "@peerlink/ui/forms.ts";
 import { useOwned, useStore } from "@peerlink/ui/hooks.ts";
@@ -66,6 +67,9 @@ function Results({ query, within }: { query: string; within?: string }) {
   const { session } = useChat();
   const search = useStore(useOwned(() => new MessageSearch(session, query, within), []));
   const { hits, hasMore, searching, omitted, error, more } = search;
+  const { connected } = useStore(session);
+  useLayoutEffect(() => void (connected && isTemporary(error) && more()), [connected]);
+  if (detailsOf(error).code === "BAD_QUERY") return <Empty icon="search" title={describe(error)} />;
   const summary = searching
     ? "Searching…"
     : `${counted(hits.length, "message")}${hasMore ? " so far" : ""}${omitted ? ", in your most recent conversations" : ""}`;

@@ -12,6 +12,7 @@ import { ROOMS_MAX } from "../model/session.ts";
 import { Link } from "../ui/link.tsx";
 import { Avatar, Name, RoomLabel } from "../ui/person.tsx";
 import { Invitations, NotificationOffer } from "./offers.tsx";
+import { RefusedMessages } from "./refused.tsx";
 
 const DIRECT_SHOWN = 15;
 const CHANNELS_SHOWN = 100;
@@ -24,6 +25,7 @@ export function Sidebar() {
   const Items = host.extras?.SidebarItems;
   const conversations = useStore(session.conversations);
   useStore(session.threads);
+  useStore(session.seenMentions);
   useStore(session);
   const { route } = useStore(navigation);
   const counts = session.counts();
@@ -60,6 +62,7 @@ export function Sidebar() {
           {view("mentions", "at", "Mentions", counts.mentions)}
           {view("search", "search", "Search")}
         </ul>
+        <RefusedMessages isShown={(room) => room !== route.room} />
         <Invitations />
         <Section title="Channels" rooms={rooms.filter((room) => room.channel)} shown={CHANNELS_SHOWN} order={byName}>
           <Link class="item quiet" to={{ view: "browse" }} aria-current={route.view === "browse" ? "page" : undefined}>
@@ -119,7 +122,7 @@ function Section({
   );
   const row = (room: ConversationItem) => {
     const isOpen = room.name === navigation.route.room;
-    const count = badge(room, attention(room));
+    const count = badge(session.seenMentions.subtractFrom(room), attention(room));
     const isUnread = room.unread > 0 && !isMuted(room);
     return (
       <li key={room.name}>

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { HttpApi } from "peerlink";
-import { mentionsIn, typedMention } from "../../src/model/mentions.ts";
+import { formerNames, mentionsIn, typedMention } from "../../src/model/mentions.ts";
 import { People } from "../../src/model/people.ts";
 
 const mentioned = (text: string) => mentionsIn(text, [], [["Ann", "ann"]]);
@@ -101,4 +101,27 @@ test("the mention before the caret may have spaces, and a mail address is none",
   assert.deepEqual(typedMention("hi @Ann L", 9), { start: 3, prefix: "Ann L" });
   assert.deepEqual(typedMention("@", 1), { start: 0, prefix: "" });
   assert.equal(typedMention("me@Ann", 6), undefined);
+});
+
+test("accents and curled apostrophes matter only if they tell two names apart", () => {
+  const known: [string, string][] = [
+    ["José García", "jose"],
+    ["Pat O'Brien", "pat"],
+    ["Rene", "rene"],
+    ["René", "rené"],
+  ];
+
+  assert.deepEqual(mentionsIn("@Jose Garcia and @Pat O’Brien", [], known), ["jose", "pat"]);
+  assert.deepEqual(mentionsIn("@René, @rene and @Renè", [], known), ["rené", "rene"]);
+});
+
+test("a mention is still marked after its person has changed the name", () => {
+  const current: [string, string][] = [
+    ["Ann Smith", "ann"],
+    ["Bo", "bo"],
+  ];
+
+  assert.deepEqual(formerNames("@Bo, ask @Ann Lee today", current), [["Ann Lee", "ann"]]);
+  assert.deepEqual(formerNames("@Bo, ask @Ann Lee or @Kim", current), []);
+  assert.deepEqual(formerNames("@Bo, ask @Ann Smith or @Kim", current), []);
 });

@@ -49,3 +49,12 @@ test("only a new destination adds a step to the history", () => {
     ["#/books", "#/films"],
   );
 });
+
+test("only an address of this page names a route", () => {
+  const navigation = new Navigation({ name: "me", listed: () => undefined });
+  navigation.attach(new FakeTab(), "#");
+
+  assert.equal(navigation.routeAt("https://chat.example.com/chat/#/books?at=7")?.at, 7);
+  assert.equal(navigation.routeAt("https://other.example.com/chat/#/books"), undefined);
+  assert.equal(navigation.routeAt("https://chat.example.com/chat/#sign-in=secret"), undefined);
+});

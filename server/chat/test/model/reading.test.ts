@@ -14,7 +14,7 @@ function books(t: TestContext, readUpTo: number, firstUnread?: number) {
   const { session } = sessionOf(t, { tab });
   const timeline = new FakeTimeline();
   t.mock.method(session.timelines, "open", () => ({ timeline: timeline as unknown as Timeline, close: () => {} }));
-  const source = { conversation: "books", readUpTo, firstUnread, subscribe: () => () => {} };
+  const source = { conversation: "books", readUpTo, firstUnread, listed: undefined, subscribe: () => () => {} };
   session.navigation.go({ room: "books" });
   const open = () => new Reading(session, { name: "books", thread: "none" }, source, undefined);
   return { session, tab, timeline, source, open };

@@ -53,22 +53,22 @@ test("a change of one group reads only that group and the invitations again", as
 });
 
 test("a name that is no group is a direct conversation", async (t) => {
-  serve(t, { "GET /v1/peers/ann/profile": {} });
+  serve(t, {});
   const { session } = sessionOf(t);
   assert.equal(session.rooms.get("ann").isKnown, false);
 
   const room = await show(session, "ann");
 
   assert.deepEqual([room.isKnown, room.isGroup, room.person, room.conversation], [true, false, "ann", "ann~me"]);
-  assert.equal(room.isMissing, false);
+  assert.equal(room.isClosed, false);
 });
 
 test("a private channel that the user has left, and a conversation of others, are no people", async (t) => {
-  serve(t, {});
+  serve(t, { "GET /v1/groups/board": refusal(403, "NOT_A_MEMBER") });
   const { session } = sessionOf(t);
 
-  assert.equal((await show(session, "board")).isMissing, true);
-  assert.equal((await show(session, "ann~ben")).isMissing, true);
+  assert.equal((await show(session, "board")).isClosed, true);
+  assert.equal((await show(session, "ann~ben")).isClosed, true);
 });
 
 test("a failed read does not turn a group into a direct conversation", async (t) => {

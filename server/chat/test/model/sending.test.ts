@@ -54,6 +54,12 @@ function books(t: TestContext) {
   return { session, room, timeline, sent, start, send, toasts };
 }
 
+test("the sender learns that a word for everyone notifies nobody", async (t) => {
+  const { toasts } = await books(t).send({ text: "@everyone lunch" });
+
+  assert.match(toasts[0], /“@everyone” notified nobody/);
+});
+
 test("a pasted full name mentions its member, also beside a namesake who is not one", async (t) => {
   const { mentions, toasts } = await books(t).send({ text: "@Ann Lee, @bo\u00a0berg and @Kim: lunch @5pm?" });
 

@@ -659,7 +659,7 @@ public interface StateView {
 
     record MemberView(String peer, long sinceMs, GroupRole role) {}
 
-    record InvitationView(String group, String by, long atMs) {}
+    record InvitationView(String group, String title, String by, long atMs) {}
 
     /**
      * @param hash the SHA-256 of the code

@@ -66,7 +66,10 @@ final class AccessReader {
                     && row.value().getGeneration() == Groups.generation(rows, group)
                     && isolation.permitsJoin(group, peer)) {
                 invitations.add(new InvitationView(
-                        group, row.value().getBy(), row.value().getAtMs()));
+                        group,
+                        Groups.findOrEmpty(rows, group).getTitle(),
+                        row.value().getBy(),
+                        row.value().getAtMs()));
             }
             return invitations.size() < max;
         });

@@ -274,6 +274,7 @@ public final class PeerQueries {
                 .limit(size)
                 .forEach(invitation -> answer.addInvitations(Invitation.newBuilder()
                         .setGroup(invitation.group())
+                        .setTitle(invitation.title())
                         .setInvitedBy(invitation.by())
                         .setAtMs(invitation.atMs())));
         return answer.build();

@@ -181,6 +181,8 @@ public final class GroupRoutes {
         return Json.object(
                 "group",
                 invitation.getGroup(),
+                "title",
+                invitation.getTitle(),
                 "invited_by",
                 invitation.getInvitedBy(),
                 "at",
