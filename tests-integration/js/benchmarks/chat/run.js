@@ -93,7 +93,7 @@ async function generate(plan, result, signal) {
  * @param {string} from
  * @param {string} to
  */
-function copyLogs(from, to) {
+export function copyLogs(from, to) {
   mkdirSync(to, { recursive: true });
   for (const name of readdirSync(from).filter((each) => each.endsWith(".log"))) copyFileSync(join(from, name), join(to, name));
 }

@@ -8,11 +8,11 @@ import { execute, requireFile } from "./processes.js";
 
 /** @import { PeerLinkCandidate, Servers } from "../types.js" */
 
-const CHECKOUT = fileURLToPath(new URL("../../../../..", import.meta.url));
+export const CHECKOUT = fileURLToPath(new URL("../../../../..", import.meta.url));
 export const CHECKOUT_DISTRIBUTION = join(CHECKOUT, "bin/target/dist");
 
 /** All users share one address, so the limits per address are lifted. */
-const LIMITS = {
+export const LIMITS = {
   PEERLINK_LIMITS_REGISTRATIONS_PER_SECOND: "0",
   PEERLINK_LIMITS_SESSIONS: "100000",
   PEERLINK_CONNECTIONS_PER_ADDRESS: "100000",

@@ -13,7 +13,7 @@ const START_LIMIT_MS = 120_000;
  * Runs a program to its end, and returns its output.
  * @param {string} program
  * @param {string[]} args
- * @param {Context & {input?: string, timeout?: number}} options
+ * @param {Context & {input?: string, timeout?: number, maxBuffer?: number}} options
  * @returns {Promise<string>}
  */
 export function execute(program, args, { input, timeout = START_LIMIT_MS, ...context } = {}) {
