@@ -58,7 +58,10 @@ export class PeerLinkClient {
   #readMarks;
   #mayReceive = false;
   #cancellations = new Cancellations();
-  #live = new LiveEvents((bytes) => this.#signals.limitBodies(bytes));
+  #live = new LiveEvents(
+    (bytes) => this.#signals.limitBodies(bytes),
+    () => this.#signals.getsUpdates,
+  );
   #replies = new Replies({ isClosed: () => this.#failure !== undefined, report: (error) => this.#report(error) });
   /** @type {Set<import("./worker.js").Worker>} */
   #workers = new Set();
@@ -254,7 +257,10 @@ export class PeerLinkClient {
    * @param {import("./thread-list.js").ThreadListOptions} [options]
    */
   threadList(options = {}) {
-    return this.#start(new ThreadList({ ...this.#listHost(), watchThreads: () => this.#signals.watchThreads() }, options), false);
+    const list = this.#start(new ThreadList({ ...this.#listHost(), watchThreads: () => this.#signals.watchThreads() }, options), false);
+    // An older router must first show, by answering a read, that it knows threads.
+    if (this.#signals.getsUpdates) this.#signals.watchThreads();
+    return list;
   }
 
   /**
@@ -436,6 +442,8 @@ export class PeerLinkClient {
       readMarks: this.#readMarks,
       sendBatch: this.#sendBatch.bind(this),
       watchChannel: (name) => this.#signals.watchChannel(name),
+      getsUpdates: () => this.#signals.getsUpdates,
+      isTold: () => this.#signals.getsUpdates && this.#subscription?.stopped === false,
       requireOpen: this.#requireOpen.bind(this),
       timeoutMs: limitsOf(this.#options).requestTimeoutMs,
       stalled: (error) => {

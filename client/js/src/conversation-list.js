@@ -1,4 +1,6 @@
 import { LiveList } from "./live/list.js";
+import { UnreadCount } from "./live/unread-count.js";
+import { parseId } from "./messages.js";
 import { isApart, maxBodyOf, positive } from "./options.js";
 import { previewOf } from "./preview.js";
 import { reportUnknown } from "./unknown-options.js";
@@ -32,18 +34,18 @@ import { canBeUnread, firstUnreadOf } from "./unread.js";
  * @typedef {object} ConversationListOptions
  * @property {number} [pageSize] how many conversations the first read and each `loadMore` add, up to 1,000
  * @property {number} [maxBody] reads no last message that has more bytes and is neither text nor JSON. Its preview is `binary`.
- * @property {number} [refreshMs] the longest time between two reads, which find what no signal reports, such as an expiry or a block
+ * @property {number} [refreshMs] the longest time between two reads; by default a minute, or an hour while the routers report every change
  * @property {"apart"} [threads] the counts omit all replies, for an application that shows `client.threadList()`
  */
 
-/** @typedef {{item: ConversationItem, readUpTo: number}} Row */
+/** @typedef {{item: ConversationItem, readUpTo: number, count: UnreadCount}} Row */
 
 /** A read asks for this many conversations besides those that it expects. */
 const SLACK = 5;
 
 /**
- * This peer's conversations as an observable list. Get it from `client.conversationList()`. A message or a read mark that continues what
- * the routers last reported updates the list directly, and any other event causes a read.
+ * This peer's conversations as an observable list. Get it from `client.conversationList()`. A message, a change or a read mark that
+ * continues what the routers last reported updates the list directly, and any other event causes a read.
  */
 export class ConversationList {
   #host;
@@ -65,11 +67,11 @@ export class ConversationList {
   #overtaken = new Set();
 
   /**
-   * @param {{self: string, http: import("./http.js").HttpApi, live: import("./live/events.js").LiveEvents,
+   * @param {{self: string, http: import("./http.js").HttpApi, live: import("./live/events.js").LiveEvents, isTold: () => boolean,
    *     notify: import("./live/observed.js").Notify}} host
    * @param {ConversationListOptions} options
    */
-  constructor(host, { pageSize = 50, refreshMs = 60_000, maxBody, threads, ...unknown }) {
+  constructor(host, { pageSize = 50, refreshMs, maxBody, threads, ...unknown }) {
     reportUnknown("conversationList", unknown);
     this.#host = host;
     this.#bodies = maxBodyOf(maxBody) === undefined ? {} : { max_body: maxBody };
@@ -80,9 +82,14 @@ export class ConversationList {
       refreshMs,
       items: () => [...this.#rows.values()].map(({ item }) => item).sort((a, b) => timeOf(b) - timeOf(a)),
       catchUp: () => this.#catchUp(),
+      isOutdated: () => this.items.some(({ muted, mutedUntil }) => muted && mutedUntil !== undefined && mutedUntil.getTime() <= Date.now()),
       events: {
         maxBody,
         message: (message) => this.#addMessage(message),
+        updated: (update) => this.#live.reads.between(update, () => this.#apply(update)),
+        renamed: (peer, name) => this.#live.reads.between([peer, name], () => this.#rename(peer, name)),
+        // A reply does not name its root's author.
+        mentioned: this.#counting.threads ? undefined : reread,
         read: (mark) => this.#addReadMark(mark),
         changed: reread,
         retracted: reread,
@@ -146,41 +153,80 @@ export class ConversationList {
     this.#loadedTo = cursor ? timeOf(page.at(-1)?.item) : 0;
   }
 
+  /** @param {import("./live/update.js").Update} update */
+  #apply({ conversation, last, messages, revised, reload, trimmedUpTo }) {
+    if (!this.loaded) return;
+    for (const json of messages) this.#addMessage(json);
+    for (const json of revised) this.#revise(json);
+    const item = this.#rows.get(conversation)?.item;
+    const lacksMessages = item && last > Math.max(trimmedUpTo, item.lastMessage?.sequence ?? 0);
+    const showsTrimmed = item && (item.firstUnread ?? item.lastMessage?.sequence ?? Infinity) <= trimmedUpTo;
+    if (reload || lacksMessages || showsTrimmed) this.#reread(conversation);
+  }
+
   /** @param {StoredMessage} json */
   #addMessage(json) {
-    const lastMessage = previewOf(json);
-    const { sequence, sender, sentAt, retracted, id } = lastMessage;
-    const conversation = id.slice(0, id.lastIndexOf("/"));
+    const { conversation, sequence } = parseId(json.id);
     const row = this.#rows.get(conversation);
-    const last = row?.item.lastMessage?.sequence;
+    const last = row?.item.lastMessage?.sequence ?? (row?.item.channel ? 0 : undefined);
     if (last !== undefined && sequence <= last) return;
-    if (!row || last !== sequence - 1 || retracted) {
+    if (!row || last !== sequence - 1 || json.retracted || json.imported) {
       this.#reread(conversation);
       return;
     }
-    const isUnread = canBeUnread({ conversation, sender }, this.#host.self) && sequence > row.readUpTo && !(this.#counting.threads && json.thread);
-    const unread = row.item.unread + (isUnread ? 1 : 0);
-    const firstUnread = row.item.firstUnread ?? (isUnread ? sequence : undefined);
-    // A reply does not name its root's author. It changes the root, and the signal for that causes a read.
-    const unreadMentions = row.item.unreadMentions + (isUnread && json.mentions?.includes(this.#host.self) ? 1 : 0);
-    this.#update({ ...row, item: { ...row.item, lastMessage, activeAt: sentAt, unread, firstUnread, unreadMentions } });
+    const lastMessage = previewOf(json);
+    // A reply to this peer's message is a mention too. The signal for that causes a read.
+    const isMention = json.mentions?.includes(this.#host.self) ?? false;
+    const count = this.#counts(json) && sequence > row.readUpTo ? row.count.with({ sequence, isMention }) : row.count;
+    this.#update({ ...row, count, item: { ...row.item, lastMessage, activeAt: lastMessage.sentAt } });
+  }
+
+  /** @param {StoredMessage} json */
+  #revise(json) {
+    const { conversation, sequence } = parseId(json.id);
+    const row = this.#rows.get(conversation);
+    if (!row) return;
+    const count = json.retracted && this.#counts(json) ? row.count.without(sequence) : row.count;
+    const isLast = sequence === row.item.lastMessage?.sequence;
+    if (!count) this.#reread(conversation);
+    else if (isLast || count !== row.count) this.#update({ ...row, count, item: isLast ? { ...row.item, lastMessage: previewOf(json) } : row.item });
+  }
+
+  /** @param {StoredMessage} json */
+  #counts({ id, sender, thread }) {
+    return canBeUnread({ conversation: parseId(id).conversation, sender }, this.#host.self) && !(this.#counting.threads && thread);
+  }
+
+  /**
+   * @param {string} peer
+   * @param {string | undefined} displayName
+   */
+  #rename(peer, displayName) {
+    for (const row of this.#rows.values()) {
+      if (row.item.pairedWith === peer) this.#reread(row.item.key);
+      else if (row.item.name === peer && !row.item.group) this.#update({ ...row, item: { ...row.item, displayName } });
+    }
   }
 
   /** @param {import("./live/events.js").ReadMark} mark */
   #addReadMark({ conversation, sequence, state }) {
     const row = this.#rows.get(conversation);
     if (row && sequence <= row.readUpTo) return;
-    const last = row?.item.lastMessage?.sequence ?? 0;
-    if (row && sequence >= last) {
-      const item = { ...row.item, unread: 0, firstUnread: undefined, unreadMentions: 0, unreadIsMinimum: false };
-      this.#update({ item, readUpTo: state === "exact" ? sequence : row.readUpTo });
+    if (row?.item.channel) {
+      // The routers lower no mark in a channel.
+      const count = row.count.after(sequence);
+      if (count) this.#update({ ...row, count, readUpTo: state === "requested" ? row.readUpTo : sequence });
+      else if (state !== "requested") this.#reread(conversation);
+      return;
     }
+    const last = row?.item.lastMessage?.sequence ?? 0;
+    if (row && sequence >= last) this.#update({ ...row, count: new UnreadCount(), readUpTo: state === "exact" ? sequence : row.readUpTo });
     if (state === "committed" || (state === "exact" && sequence !== last)) this.#reread(conversation);
   }
 
   /** @param {Row} row */
   #update(row) {
-    this.#rows.set(row.item.key, row);
+    this.#rows.set(row.item.key, { ...row, item: { ...row.item, ...row.count.counts } });
     this.#overtaken.add(row.item.key);
     this.#live.observed.changed();
   }
@@ -272,5 +318,5 @@ function rowOf(json) {
     private: json.private ?? false,
     pairedWith: json.paired_with ?? undefined,
   };
-  return { item, readUpTo: json.read_up_to };
+  return { item, readUpTo: json.read_up_to, count: new UnreadCount(item, item.lastMessage?.sequence) };
 }

@@ -210,7 +210,15 @@ export function toJson(run, index) {
   const { id, sender, group, sentAt, expiresAt, editedAt, contentType, headers, inReplyTo, thread, mentions, omittedBytes } = toContent(run, index);
   const times = { sent_at: sentAt.toJSON(), expires_at: expiresAt.toJSON(), edited_at: editedAt?.toJSON() };
   const content = { content_type: contentType, headers, in_reply_to: inReplyTo, body_base64: run.bodies[index], retracted: run.retracted };
-  return { id, sender, group, ...times, ...content, thread, mentions, ...(omittedBytes && { omitted_bytes: omittedBytes }) };
+  const rare = {
+    ...(omittedBytes && { omitted_bytes: omittedBytes }),
+    ...(run.imported && { imported: true }),
+    ...(run.version && { version: number(run.version) }),
+    ...(run.replies && { replies: number(run.replies) }),
+    ...(run.last_reply && { last_reply: number(run.last_reply) }),
+    ...(run.reactions && { reactions: run.reactions.map(({ key, count, mine = false }) => ({ key, count, mine })) }),
+  };
+  return { id, sender, group, ...times, ...content, thread, mentions, ...rare };
 }
 
 /**

@@ -18,8 +18,9 @@ const PREVIEW_CHARACTERS_MAX = 200;
 export function previewOf(json) {
   const { id, sequence, sender, sentAt, contentType, text, body, omittedBytes } = fromJson(json);
   const start = [...text.slice(0, 2 * PREVIEW_CHARACTERS_MAX)].slice(0, PREVIEW_CHARACTERS_MAX).join("");
-  // A replacement character marks malformed bytes, unless the sender wrote it in UTF-8.
-  const binary = omittedBytes !== undefined || (text.includes("\uFFFD") && !isUtf8(body));
+  // A replacement character marks malformed bytes, unless the sender wrote it in UTF-8. A push cuts a long body, maybe within a character.
+  const isCut = omittedBytes !== undefined && body.length > 0;
+  const binary = isCut ? start.includes("\uFFFD") : omittedBytes !== undefined || (text.includes("\uFFFD") && !isUtf8(body));
   const { retracted = false, withheld } = json;
   return { id, sequence, sender, sentAt, contentType, text: start, bytes: omittedBytes ?? body.length, binary, retracted, ...(withheld && { withheld }) };
 }

@@ -21,7 +21,7 @@ import { reportUnknown } from "./unknown-options.js";
 /**
  * @typedef {object} ThreadListOptions
  * @property {number} [pageSize] how many threads the first read and each `loadMore` add, up to 1,000
- * @property {number} [refreshMs] the longest time between two reads, which find what no signal reports, such as trimming or a block
+ * @property {number} [refreshMs] the longest time between two reads; by default a minute, or an hour while the routers report every change
  */
 
 /** The list reads on until it has all unread threads, but not beyond this many. */
@@ -40,13 +40,15 @@ export class ThreadList {
   /** @type {Map<string, ThreadItem> | undefined} by key, in the routers' order */
   #items;
   #hasMore = false;
+  /** @type {Map<string, number>} how far each channel was trimmed at its last update */
+  #trimmed = new Map();
 
   /**
    * @param {{self: string, http: import("./http.js").HttpApi, live: import("./live/events.js").LiveEvents, watchThreads: () => void,
-   *     notify: import("./live/observed.js").Notify}} host
+   *     isTold: () => boolean, notify: import("./live/observed.js").Notify}} host
    * @param {ThreadListOptions} options
    */
-  constructor(host, { pageSize = 25, refreshMs = 60_000, ...unknown }) {
+  constructor(host, { pageSize = 25, refreshMs, ...unknown }) {
     reportUnknown("threadList", unknown);
     this.#host = host;
     this.#wanted = this.#pageSize = positive("pageSize", pageSize, 1_000);
@@ -58,7 +60,13 @@ export class ThreadList {
       refreshMs,
       items: () => [...(this.#items?.values() ?? [])],
       catchUp: () => this.#read(),
-      events: { threadsChanged: () => this.#live.reads.catchUpSoon(), changed, retracted: changed },
+      events: {
+        maxBody: 0,
+        threadsChanged: () => this.#live.reads.catchUpSoon(),
+        changed,
+        retracted: changed,
+        updated: (update) => this.#live.reads.between(update, () => this.#isOutdatedBy(update) && this.#live.reads.catchUpSoon()),
+      },
     });
   }
 
@@ -101,6 +109,22 @@ export class ThreadList {
     this.#live.close();
   }
 
+  /**
+   * A new reply has a signal of its own.
+   * @param {import("./live/update.js").Update} update
+   */
+  #isOutdatedBy({ conversation, revised, reload, trimmedUpTo }) {
+    const trims = trimmedUpTo > 0 && trimmedUpTo !== this.#trimmed.get(conversation);
+    const listed = this.items.filter((item) => item.conversation === conversation);
+    if (trims && listed.length > 0) this.#trimmed.set(conversation, trimmedUpTo);
+    return listed.some(
+      ({ thread, root, lastReply }) =>
+        reload ||
+        (trims && thread <= trimmedUpTo) ||
+        revised.some((json) => (json.retracted && json.thread === thread) || differs(root, json) || differs(lastReply, json)),
+    );
+  }
+
   async #read() {
     /** @type {Map<string, ThreadItem>} */
     const items = new Map();
@@ -140,4 +164,15 @@ export class ThreadList {
       unreadIsMinimum: json.unread_is_minimum,
     };
   }
+}
+
+/**
+ * Returns true if the preview shows an earlier form of this message.
+ * @param {import("./preview.js").MessagePreview | undefined} shown
+ * @param {import("./results.js").StoredMessage} json
+ */
+function differs(shown, json) {
+  if (shown?.id !== json.id) return false;
+  const { text, bytes, retracted, contentType } = previewOf(json);
+  return text !== shown.text || bytes !== shown.bytes || retracted !== shown.retracted || contentType !== shown.contentType;
 }

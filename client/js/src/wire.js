@@ -15,7 +15,15 @@
 /**
  * @typedef {{conversation: string, first_sequence: string, sender: string, group?: string, sent_at_ms: string, expires_at_ms: string,
  *     content_type?: string, headers?: {name: string, value?: string}[], in_reply_to?: string, bodies: string[], retracted?: boolean,
- *     edited_at_ms?: string, thread?: string, mentions?: string[], omitted_bytes?: number[]}} Messages
+ *     edited_at_ms?: string, thread?: string, mentions?: string[], omitted_bytes?: number[], imported?: boolean, version?: string,
+ *     replies?: string, last_reply?: string, reactions?: {key: string, count: number, mine?: boolean}[]}} Messages
+ */
+
+/** @typedef {{peer: string, display_name?: string}} PeerName */
+
+/**
+ * @typedef {{conversation: string, last_sequence?: string, messages?: Messages[], revised?: Messages[], previous_revision?: string,
+ *     revision?: string, trimmed_up_to?: string, reload?: boolean, own_reactions?: boolean, names?: PeerName[], brief?: boolean}} Updated
  */
 
 /**
@@ -38,14 +46,18 @@
  * @property {{conversation: string, up_to_sequence: string}} [read]
  * @property {{conversation: string, peer: string, stopped?: boolean}} [typing]
  * @property {{peer: string, state?: string, last_seen_ms?: string}} [presence]
- * @property {{continued_channels?: string[]}} [watching]
+ * @property {{continued_channels?: string[], continued?: boolean, invited?: boolean}} [watching]
  * @property {{queue: string, sequence: string}} [cancelled_job]
  * @property {{conversation: string, last_sequence?: string}} [changed]
- * @property {{conversation: string}} [group_changed]
+ * @property {{conversation: string, others_only?: boolean}} [group_changed]
  * @property {{conversation: string}} [mute_changed]
  * @property {{conversation: string}} [threads_changed]
  * @property {{messages: Messages[]}} [posted]
  * @property {{conversation: string}} [watch_ended]
+ * @property {Updated} [updated]
+ * @property {PeerName} [renamed]
+ * @property {{peers?: string[]}} [blocks]
+ * @property {object} [counts_changed]
  */
 
 /** @typedef {{outcomes?: Outcomes, deliveries?: Deliveries, signal?: Signal}} Frame */

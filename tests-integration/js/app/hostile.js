@@ -57,6 +57,8 @@ test(`no script runs, no request leaves and nothing freezes (seed ${SEED})`, asy
   for (let start = 0; start < all.length; start += 5) {
     const batch = all.slice(start, start + 5).flatMap((text) => [mal.send(room, text, { ...MARKDOWN, mentions: [reader] }), mal.send(room, text)]);
     await page.locator(`[data-id="${(await Promise.all(batch)).at(-1).id}"]`).waitFor({ state: "attached" });
+    // The list does not scroll past unseen messages by itself.
+    await page.locator(".messages").evaluate((list) => list.scrollTo(0, list.scrollHeight));
     await assertHarmless(`texts from ${start}`);
   }
   const svg = new TextEncoder().encode("<svg xmlns='http://www.w3.org/2000/svg' onload='alert(1)'/>");

@@ -32,7 +32,7 @@ test("a newcomer chooses a name, joins a channel, and changes the name", async (
   await row.getByRole("button", { name: /^Join/ }).click();
   await composer(phone).waitFor();
 
-  await phone.getByLabel("Back to the list").click();
+  await phone.getByRole("link", { name: "Back to the list" }).click();
   await phone.getByRole("button", { name: /Settings/ }).click();
   await phone.getByLabel("Your name").fill(unique("Dev Shah"));
   await click(phone, "Save");

@@ -1,4 +1,5 @@
 import { number, toJson } from "../messages.js";
+import { toUpdate } from "./update.js";
 
 /**
  * A read mark of this peer. The routers have stored an `exact` one as it is. They may have lowered a `committed` one to the last
@@ -12,6 +13,10 @@ import { number, toJson } from "../messages.js";
  * @property {number} [maxBody] it needs no longer body that is not text
  * @property {(message: import("../results.js").StoredMessage) => void} [message] from the inbox, another client of this peer or a watch
  * @property {(message: import("../results.js").StoredMessage) => void} [posted] from a watch only
+ * @property {(update: import("./update.js").Update) => void} [updated] with it, the observer gets no `message` for the pushes of channels
+ * @property {(conversation: string) => void} [mentioned] a pushed message may mention this peer, or reply to its message
+ * @property {(peer: string, displayName: string | undefined) => void} [renamed]
+ * @property {() => void} [countsChanged] any unread count may have changed
  * @property {(conversation: string) => void} [changed] its messages or its group may have changed
  * @property {(conversation: string) => void} [retracted]
  * @property {() => void} [unwatched] the conversation is a channel, and has new messages that the router did not push
@@ -23,7 +28,8 @@ import { number, toJson } from "../messages.js";
  * @property {() => void} [threadsChanged] a followed thread has a new reply, or this peer has read, followed or left one
  * @property {(peer: string, stopped: boolean) => void} [typing]
  * @property {() => void} [reconnected]
- * @property {(continued: string[]) => void} missed any event may have been lost, except the messages of these watched channels
+ * @property {(continued: string[], watching?: {continued?: boolean}) => void} missed any event may have been lost, except the messages of
+ *     these watched channels. With `watching`, the router has acknowledged a selection. If that is `continued`, no list has lost anything.
  * @property {() => void} close
  */
 
@@ -32,10 +38,17 @@ export class LiveEvents {
   /** @type {Set<Observer>} */
   #observers = new Set();
   #onMaxBody;
+  #getsUpdates;
+  /** @type {Set<string>} the channels of which the current stream has got an update */
+  #pushed = new Set();
 
-  /** @param {(bytes: number) => void} [onMaxBody] gets the largest body that an observer needs, which can be Infinity */
-  constructor(onMaxBody) {
+  /**
+   * @param {(bytes: number) => void} [onMaxBody] gets the largest body that an observer needs, which can be Infinity
+   * @param {() => boolean} [getsUpdates] whether the router pushes the changes of this peer's channels
+   */
+  constructor(onMaxBody, getsUpdates = () => false) {
     this.#onMaxBody = onMaxBody;
+    this.#getsUpdates = getsUpdates;
   }
 
   /** @param {Observer} observer */
@@ -65,11 +78,11 @@ export class LiveEvents {
   }
 
   /**
-   * A session gets no signal for its own sends.
+   * A session gets no signal for its own sends, except in a channel.
    * @param {string} conversation
    */
   sent(conversation) {
-    this.#to({ conversation }, (observer) => observer.changed?.(conversation));
+    if (!this.#pushed.has(conversation)) this.#to({ conversation }, (observer) => observer.changed?.(conversation));
   }
 
   /** @param {ReadMark} mark */
@@ -78,6 +91,7 @@ export class LiveEvents {
   }
 
   reconnected() {
+    this.#pushed.clear();
     this.#observers.forEach((observer) => observer.reconnected?.());
   }
 
@@ -86,19 +100,46 @@ export class LiveEvents {
   }
 
   /** @param {import("../wire.js").Signal} signal */
-  #signal({ watching, sent, read, typing, changed, group_changed: group, mute_changed: mute, posted, watch_ended: ended, threads_changed: threads }) {
-    const change = changed ?? group;
-    if (watching) this.#observers.forEach((observer) => observer.missed(watching.continued_channels ?? []));
+  #signal(signal) {
+    const { watching, sent, read, typing, changed, group_changed: group, mute_changed: mute, posted, watch_ended: ended, threads_changed: threads } = signal;
+    const { updated, renamed, counts_changed: counts } = signal;
+    if (watching) this.#observers.forEach((observer) => observer.missed(watching.continued_channels ?? [], watching));
+    if (updated) this.#update(toUpdate(updated));
+    if (renamed) this.#observers.forEach((observer) => observer.renamed?.(renamed.peer, renamed.display_name));
+    if (counts) this.#observers.forEach((observer) => observer.countsChanged?.());
     for (const run of posted?.messages ?? []) this.#messages(run, true);
     if (ended) this.#to(ended, (observer) => observer.watchEnded?.());
     if (sent) this.#messages(sent);
     if (sent) this.#to(sent, (observer) => observer.sentElsewhere?.(sent.conversation));
     if (read) this.read({ conversation: read.conversation, sequence: number(read.up_to_sequence), state: "exact" });
     if (typing) this.#to(typing, (observer) => observer.typing?.(typing.peer, typing.stopped ?? false));
-    if (changed?.last_sequence) this.#to(changed, (observer) => observer.unwatched?.());
-    if (change) this.#to(change, (observer) => observer.changed?.(change.conversation));
+    if (changed) this.#changed(changed);
+    if (group && !group.others_only) {
+      // The membership may have ended.
+      this.#pushed.delete(group.conversation);
+      this.#to(group, (observer) => observer.changed?.(group.conversation));
+    }
     if (mute) this.#to(mute, (observer) => observer.muteChanged?.(mute.conversation));
     if (threads) this.#to(threads, (observer) => observer.threadsChanged?.());
+  }
+
+  /** @param {{conversation: string, last_sequence?: string}} change */
+  #changed(change) {
+    const { conversation, last_sequence: isNew } = change;
+    if (isNew && this.#getsUpdates()) return this.#to(change, (observer) => observer.mentioned?.(conversation));
+    if (isNew) this.#to(change, (observer) => observer.unwatched?.());
+    if (!this.#pushed.has(conversation)) this.#to(change, (observer) => observer.changed?.(conversation));
+  }
+
+  /** @param {import("./update.js").Update} update */
+  #update(update) {
+    this.#pushed.add(update.conversation);
+    const omitted = [...update.messages, ...update.revised].flatMap((json) => (json.body_base64 ? [] : (json.omitted_bytes ?? [])));
+    this.#to(update, (observer) => {
+      if (lacksBody(observer, omitted)) observer.missed([]);
+      else if (observer.updated) observer.updated(update);
+      else if (!update.brief) update.messages.forEach((message) => observer.posted?.(message));
+    });
   }
 
   /**
@@ -108,8 +149,7 @@ export class LiveEvents {
   #messages(run, isPosted = false) {
     this.#to(run, (observer) => {
       const pass = (isPosted && observer.posted) || observer.message;
-      // The router omitted the body before it learned of this observer.
-      if (run.omitted_bytes?.some((bytes) => bytes > 0 && bytes <= (observer.maxBody ?? Infinity))) observer.missed([]);
+      if (lacksBody(observer, run.omitted_bytes ?? [])) observer.missed([]);
       else if (pass) run.bodies.forEach((_, index) => pass(toJson(run, index)));
     });
   }
@@ -121,4 +161,13 @@ export class LiveEvents {
   #to({ conversation }, pass) {
     for (const observer of [...this.#observers]) if (observer.follows(conversation)) pass(observer);
   }
+}
+
+/**
+ * Returns true if the router omitted a body before it learned of this observer.
+ * @param {Observer} observer
+ * @param {number[]} omittedBytes
+ */
+function lacksBody({ maxBody = Infinity }, omittedBytes) {
+  return omittedBytes.some((bytes) => bytes > 0 && bytes <= maxBody);
 }

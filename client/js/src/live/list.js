@@ -1,4 +1,3 @@
-import { positive } from "../options.js";
 import { Observed } from "./observed.js";
 import { Reads } from "./reads.js";
 
@@ -11,26 +10,31 @@ export class LiveList {
   observed;
   reads;
   #unfollow;
-  #refreshTimer;
 
   /**
-   * @param {{live: import("./events.js").LiveEvents, notify: import("./observed.js").Notify}} host
+   * @param {{live: import("./events.js").LiveEvents, isTold: () => boolean, notify: import("./observed.js").Notify}} host
    * @param {{loaded: boolean, hasMore: boolean, refresh: () => Promise<void>}} list
-   * @param {{refreshMs: number, items: () => T[], catchUp: () => Promise<void>,
+   * @param {{refreshMs: number | undefined, items: () => T[], catchUp: () => Promise<void>, isOutdated?: () => boolean,
    *     events: Omit<import("./events.js").Observer, "follows" | "missed" | "close">}} source
    */
-  constructor(host, list, { refreshMs, items, catchUp, events }) {
-    positive("refreshMs", refreshMs);
-    this.reads = new Reads({ catchUp, ended: () => this.observed.changed() });
+  constructor(host, list, { refreshMs, items, catchUp, isOutdated, events }) {
+    const refresh = () => void list.refresh();
+    this.reads = new Reads({ catchUp, ended: () => this.observed.changed(), refresh, refreshMs, isTold: () => host.isTold() && !isOutdated?.() });
     this.observed = new Observed({ items, status: () => [list.loaded, list.hasMore, this.reads.error?.code], notify: host.notify });
-    this.#unfollow = host.live.add({ ...events, follows: () => true, missed: () => void list.refresh(), close: () => this.close() });
-    this.#refreshTimer = setInterval(() => list.refresh(), refreshMs);
+    this.#unfollow = host.live.add({
+      ...events,
+      follows: () => true,
+      countsChanged: refresh,
+      missed: (_, watching) => {
+        if (!(watching?.continued && this.reads.hasStarted)) refresh();
+      },
+      close: () => this.close(),
+    });
   }
 
   close() {
     this.#unfollow();
     this.observed.close();
     this.reads.close();
-    clearInterval(this.#refreshTimer);
   }
 }

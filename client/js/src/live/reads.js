@@ -1,15 +1,34 @@
 import { isTransient } from "../errors.js";
+import { positive } from "../options.js";
 import { backoff } from "../time.js";
 
 /** The events within this time share one read. */
 const GATHER_MS = 100;
 const RETRY_MIN_MS = 500;
 const RETRY_MAX_MS = 10_000;
+const REFRESH_MS = 60_000;
+/** A list that the routers tell of every change reads only as a precaution. */
+const TOLD_REFRESH_MS = 60 * 60_000;
+const WAITING_CHARACTERS_MAX = 1 << 20;
 
-/** Runs the reads of a live list one at a time, so that each response is at least as new as the previous one. */
+/**
+ * @typedef {object} List
+ * @property {() => Promise<void>} catchUp
+ * @property {() => void} ended is called after each read
+ * @property {() => unknown} refresh reads everything again
+ * @property {number | undefined} refreshMs the application's option
+ * @property {() => boolean} isTold whether an event reports every change
+ */
+
+/**
+ * Runs the reads of a live list one at a time, so that each response is at least as new as the previous one. It applies pushed changes
+ * between them.
+ */
 export class Reads {
   /** @type {import("../errors.js").PeerLinkError | undefined} why the last read failed */
   error;
+  /** Whether a read has been requested. */
+  hasStarted = false;
   #list;
   #last = Promise.resolve();
   /** @type {Map<string, Promise<void>>} the reads that a further request of the same kind can share */
@@ -17,11 +36,36 @@ export class Reads {
   #failures = 0;
   /** @type {ReturnType<typeof setTimeout> | undefined} */
   #timer;
+  #refreshTimer;
+  /** @type {{changes: (() => void)[], characters: number} | undefined} present during a read */
+  #waiting;
   #closed = false;
 
-  /** @param {{catchUp: () => Promise<void>, ended: () => void}} list `ended` is called after each read */
+  /** @param {List} list */
   constructor(list) {
     this.#list = list;
+    const { refreshMs } = list;
+    let refreshedAt = Date.now();
+    const tick = () => {
+      if (refreshMs === undefined && !this.error && list.isTold() && Date.now() - refreshedAt < TOLD_REFRESH_MS) return;
+      refreshedAt = Date.now();
+      list.refresh();
+    };
+    this.#refreshTimer = setInterval(tick, positive("refreshMs", refreshMs ?? REFRESH_MS));
+  }
+
+  /**
+   * Applies a pushed change now, or after the current read, whose response may be older.
+   * @template T
+   * @param {T} change
+   * @param {(change: T) => void} apply
+   */
+  between(change, apply) {
+    const waiting = this.#waiting;
+    if (!waiting) return apply(change);
+    waiting.characters += JSON.stringify(change).length;
+    if (waiting.characters <= WAITING_CHARACTERS_MAX) waiting.changes.push(() => apply(change));
+    else this.#list.refresh();
   }
 
   /** Catches up after a short delay, which grows while reads fail. */
@@ -50,6 +94,7 @@ export class Reads {
 
   close() {
     this.#closed = true;
+    clearInterval(this.#refreshTimer);
     clearTimeout(this.#timer);
   }
 
@@ -58,6 +103,7 @@ export class Reads {
    * @param {() => Promise<void>} read
    */
   #enqueue(kind, read) {
+    this.hasStarted = true;
     const result = this.#shared.get(kind) ?? (this.#last = this.#last.then(() => this.#run(read)));
     this.#shared.set(kind, result);
     return result;
@@ -66,6 +112,7 @@ export class Reads {
   /** @param {() => Promise<void>} read */
   async #run(read) {
     if (this.#closed) return;
+    const { changes } = (this.#waiting = { changes: /** @type {(() => void)[]} */ ([]), characters: 0 });
     try {
       await read();
       this.error = undefined;
@@ -75,6 +122,8 @@ export class Reads {
       this.#failures++;
       if (isTransient(error)) this.catchUpSoon();
     }
+    this.#waiting = undefined;
+    if (!this.#closed) changes.forEach((apply) => apply());
     this.#list.ended();
   }
 }

@@ -17,6 +17,10 @@ export class HistoryReader {
   jump;
   /** @type {string | undefined} the id of the message at which the last jump arrived */
   anchor;
+  /** Whether the router pushes the conversation's position, so that the window knows its end. */
+  isPushed = false;
+  /** How many events have added or changed a placeholder since the last read of them. */
+  placeholdersOutdated = 0;
   #http;
   #name;
   #window;
@@ -50,15 +54,18 @@ export class HistoryReader {
         // A jump drops the live messages that arrive meanwhile, and does not look for hidden replies.
         if (await this.#tryJump(this.jump)) return window.hasNewer || (window.lastLive === lastLive && window.thread !== "none");
       }
+      const { placeholdersOutdated } = this;
       const end = window.thread === "none" && !window.hasNewer ? await this.#lastSequence() : 0;
       const hasUpdated = Boolean(this.revision) && (await this.#update(rereadFrom));
       if (!hasUpdated) {
         await this.#reload(window.hasNewer ? window.last + 1 : undefined, window.entries.length + PAGE);
       }
       // A reply to a placeholder is not among the changes.
-      if (end > this.#repliesCountedUpTo && hasUpdated && window.entries.some(({ json }) => json.placeholder)) {
-        await this.#reload(undefined, window.entries.length);
+      const mayHaveReplies = end > this.#repliesCountedUpTo && window.entries.some(({ json }) => json.placeholder);
+      if (hasUpdated && (placeholdersOutdated > 0 || mayHaveReplies)) {
+        await this.#reload(window.hasNewer ? window.last + 1 : undefined, window.entries.length + PAGE);
       }
+      this.placeholdersOutdated -= placeholdersOutdated;
       this.#repliesCountedUpTo = end;
       if (window.entries.length === 0 && (window.hasOlder || window.hasNewer)) await this.newest();
       window.complete(end);
@@ -109,6 +116,7 @@ export class HistoryReader {
   }
 
   async #lastSequence() {
+    if (this.isPushed) return this.#window.lastLive;
     const [last] = (await this.#http.history(this.#name, { limit: 1, ...this.bodies })).messages;
     return last ? parseId(last.id).sequence : 0;
   }

@@ -8,6 +8,7 @@ import { canBeUnread } from "../unread.js";
 import { keyOf, PendingChanges } from "./changes.js";
 import { OwnMessages } from "./own-messages.js";
 import { PendingSends } from "./pending.js";
+import { applyUpdate } from "./pushes.js";
 import { HistoryReader } from "./reader.js";
 import { parseSaved, serialize } from "./saved.js";
 import { SilentStreams } from "./silent-streams.js";
@@ -32,7 +33,7 @@ import { Writer } from "./writer.js";
  * @property {string} [around] opens at the message with this id, or with "unread" at the first unread one
  * @property {number} [maxMessages] how many messages the list holds, up to 1,000
  * @property {number} [maxBody] omits each body that has more bytes and is neither text nor JSON; see `omittedBytes`
- * @property {number} [refreshMs] the longest time between two reads, which find what no signal reports, such as trimming
+ * @property {number} [refreshMs] the longest time between two reads; by default a minute, or an hour while the routers report every change
  * @property {number} [streamSilenceMs] how long an open stream may go without an edit until it counts as interrupted
  * @property {boolean} [typing] asks the routers for the signals that fill `typists`
  * @property {import("./relay.js").SendFunction} [send] posts each message to the application instead of the routers
@@ -48,6 +49,8 @@ import { Writer } from "./writer.js";
  * @property {(sends: Iterable<ReturnType<typeof import("../messages.js").sendRequest>>) => Promise<Sent>[]} sendBatch sends one or more
  *     of the first messages
  * @property {(name: string) => (() => void) | undefined} watchChannel returns its undo, unless the client watches too many channels
+ * @property {() => boolean} getsUpdates whether the router pushes the changes of channels
+ * @property {() => boolean} isTold whether an event reports every change
  * @property {() => void} requireOpen throws once the client has begun to close
  * @property {number} timeoutMs
  * @property {(error: PeerLinkError) => void} stalled
@@ -79,7 +82,8 @@ export class Timeline {
   #wantsNewest = false;
   /** The states may be outdated from this sequence on. */
   #statesFrom = 0;
-  #refreshTimer;
+  /** @type {"unknown" | "asked" | "no room"} whether the timeline has asked the router to push a channel's changes */
+  #watchState = "unknown";
   /** How many pending sends and changes the last saved state lacks. */
   #omitted = 0;
   #closed = false;
@@ -89,7 +93,7 @@ export class Timeline {
    * @param {string} name
    * @param {TimelineOptions} options
    */
-  constructor(host, name, { saved, thread, threads, around, maxMessages = 200, maxBody, refreshMs = 60_000, streamSilenceMs = 30_000, typing, send, edit, ...unknown }) {
+  constructor(host, name, { saved, thread, threads, around, maxMessages = 200, maxBody, refreshMs, streamSilenceMs = 30_000, typing, send, edit, ...unknown }) {
     reportUnknown("timeline", unknown);
     /** @readonly */
     this.name = name.toLowerCase();
@@ -98,7 +102,6 @@ export class Timeline {
     this.#host = host;
     this.#isApart = isApart(threads) && thread !== undefined;
     this.#conversations = [this.name, [host.self, this.name].sort().join("~")];
-    positive("refreshMs", refreshMs);
     const state = parseSaved(saved, this.#owner);
     const changed = () => this.#observed.changed();
     this.#streams = new SilentStreams(positive("streamSilenceMs", streamSilenceMs), changed);
@@ -111,7 +114,6 @@ export class Timeline {
     this.#reader = new HistoryReader(host.http, this.name, this.#window, { maxBody: maxBodyOf(maxBody), isApart: this.#isApart });
     this.#reader.revision = state?.revision;
     if (around !== undefined) this.#reader.jump = this.#initialJump(around);
-    this.#reads = new Reads({ catchUp: () => this.#catchUp(), ended: () => this.#afterRead() });
     const writer = (this.#writer = new Writer(host, this.name, { send, edit }));
     const readSoon = () => this.#reads.catchUpSoon();
     const accepted = (/** @type {StoredMessage} */ message, /** @type {PendingMessage} */ pending) => {
@@ -124,8 +126,14 @@ export class Timeline {
     const messages = () => this.#window.entries.map(({ message }) => message);
     this.#own = new OwnMessages({ self: host.self, name: this.name, http: host.http, sends: this.#sends, messages, changed });
     this.#typing = new Typing({ signal: (stopped) => host.http.typing(this.name, { stopped }), changed });
+    this.#reads = new Reads({
+      catchUp: () => this.#catchUp(),
+      ended: () => this.#afterRead(),
+      refresh: () => this.refresh(),
+      refreshMs,
+      isTold: () => host.isTold() && this.#watchState !== "no room" && this.unfinished.length === 0,
+    });
     this.#unfollow = this.#follow(Boolean(typing));
-    this.#refreshTimer = setInterval(() => this.refresh(), refreshMs);
     this.#sends.resume();
   }
 
@@ -355,7 +363,6 @@ export class Timeline {
     this.#unfollow();
     this.#unwatch?.();
     for (const part of [this.#observed, this.#reads, this.#writer, this.#typing, this.#streams]) part.close();
-    clearInterval(this.#refreshTimer);
   }
 
   get #owner() {
@@ -378,10 +385,16 @@ export class Timeline {
         this.#typing.receive(message.sender, true);
         this.#addLive(message);
       },
+      updated: (update) => {
+        for (const { sender } of update.messages) this.#typing.receive(sender, true);
+        this.#reader.isPushed = !update.brief;
+        this.#reads.between(update, () => this.#apply(update));
+      },
       changed: readSoon,
       // Only this signal shows that the conversation is a channel. Without room for a watch, it keeps the list current by itself.
-      unwatched: () => void (this.#unwatch ??= this.#host.watchChannel(this.name)),
+      unwatched: () => this.#watch(),
       watchEnded: () => {
+        this.#reader.isPushed = false;
         this.#unwatch = undefined;
         readSoon();
       },
@@ -395,13 +408,30 @@ export class Timeline {
         if (!this.#reader.revision) readSoon();
       },
       typing: typing ? (peer, stopped) => this.#typing.receive(peer, stopped) : undefined,
-      reconnected: () => this.#resumeWrites(),
-      missed: (continued) => {
-        // Without a watch of its own, the timeline may be waiting for the first selection that includes changes.
-        if (!(this.#unwatch && this.loaded && continued.includes(this.name))) void this.refresh();
+      reconnected: () => {
+        this.#reader.isPushed = false;
+        this.#resumeWrites();
+      },
+      missed: (continued, watching) => {
+        // The pushed position has shown any gap. Without a watch, the timeline may be waiting for the first selection that includes changes.
+        const isWatched = this.#unwatch && this.loaded && (continued.includes(this.name) || (watching && this.#reader.isPushed));
+        if (!(this.#reads.hasStarted && (isWatched || watching?.continued))) void this.refresh();
       },
       close: () => this.close(),
     });
+  }
+
+  #watch() {
+    if (this.#closed) return;
+    this.#unwatch ??= this.#host.watchChannel(this.name);
+    this.#watchState = this.#unwatch ? "asked" : "no room";
+  }
+
+  /** @param {import("../live/update.js").Update} update */
+  #apply(update) {
+    if (update.brief) this.#watch();
+    if (update.brief || !this.loaded || applyUpdate(update, this.#window, this.#reader)) this.#reads.catchUpSoon();
+    this.#observed.changed();
   }
 
   #requireOpen() {
@@ -458,7 +488,9 @@ export class Timeline {
    */
   #addLive(message, pending) {
     const { entries, hiddenUpTo } = this.#window;
-    if (this.#window.addLive(message, pending) || !this.loaded) this.#reads.catchUpSoon();
+    const affectsPlaceholder = this.#window.affectsPlaceholder(message);
+    if (affectsPlaceholder) this.#reader.placeholdersOutdated++;
+    if (this.#window.addLive(message, pending) || affectsPlaceholder || !this.loaded) this.#reads.catchUpSoon();
     if (this.#window.entries !== entries || this.#window.hiddenUpTo !== hiddenUpTo) this.#observed.changed();
   }
 
@@ -473,6 +505,9 @@ export class Timeline {
   #afterRead() {
     if (this.error) this.#statesFrom = 0;
     else void this.#own.check();
+    // The router refuses the watch of a group that is no channel.
+    const isDirect = this.#window.entries.some(({ json }) => json.id.includes("~"));
+    if (this.#watchState === "unknown" && !this.error && !isDirect && this.#host.getsUpdates()) this.#watch();
     this.#observed.changed();
   }
 

@@ -93,6 +93,16 @@ export class MessageWindow {
     if (typeof this.thread === "number") this.thread = messages[0]?.thread ?? this.thread;
   }
 
+  /**
+   * Whether a reply adds or changes a placeholder in the window. No signal reports that, and it is not among the changes.
+   * @param {StoredMessage} reply
+   */
+  affectsPlaceholder({ thread: root }) {
+    if (this.thread !== "none" || !root) return false;
+    const entry = this.entries.find(({ sequence }) => sequence === root);
+    return entry ? Boolean(entry.json.placeholder) : (root > this.first || !this.hasOlder) && (root < this.last || !this.hasNewer);
+  }
+
   /** @returns {SavedWindow} */
   save() {
     const { entries, verified, trimmedUpTo, hasOlder, hasNewer } = this;
@@ -121,6 +131,15 @@ export class MessageWindow {
     if (followsGap) this.#waiting.add(sequence, live);
     else this.#append(live);
     return followsGap;
+  }
+
+  /**
+   * Records that the conversation has come this far. Returns true if a read is needed.
+   * @param {number} last
+   */
+  lacks(last) {
+    this.lastLive = Math.max(this.lastLive, last);
+    return !this.hasNewer && last > this.#completeUpTo;
   }
 
   /**

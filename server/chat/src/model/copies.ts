@@ -97,6 +97,8 @@ export class Copies {
   /** Lets the copies follow an open timeline. Returns its undo. */
   share(timeline: Timeline) {
     const update = () => this.#inRoom(timeline.name).forEach((copy) => copy.takeFrom(this.#timelines));
+    // The routers report the reactions and the replies of a channel only while it has an open timeline.
+    for (const copy of this.#inRoom(timeline.name)) if (!copy.isObserved) copy.outdate();
     this.#timelines.add(timeline);
     const unsubscribe = timeline.subscribe(update);
     return () => {
@@ -106,9 +108,9 @@ export class Copies {
     };
   }
 
-  /** Notes that stored messages of a room may have changed, or without a room those of any. */
-  outdate(room?: string) {
-    this.#inRoom(room).forEach((copy) => copy.outdate());
+  /** Notes that these messages may have changed: by default all of the room, or without a room those of any. */
+  outdate(room?: string, ids?: string[]) {
+    for (const copy of this.#inRoom(room)) if (ids?.includes(copy.id) ?? true) copy.outdate();
   }
 
   #inRoom(room: string | undefined) {

@@ -9,8 +9,10 @@ interface Person {
 
 const PEOPLE_MAX = 20_000;
 const NAMES_PER_REQUEST = 100;
-/** No signal reports a new display name. */
-const KEPT_MS = 5 * 60_000;
+/** No signal reports the new name of a person outside the directory. */
+const KEPT_MS = 60 * 60_000;
+/** After a restart, a router first serves the lists of all members. */
+const OUTDATED_MS = 60_000;
 const RETRY_MS = 3_000;
 /** A search for a rare name in a large channel can take several pages. */
 const SEARCH_PAGES_MAX = 5;
@@ -71,6 +73,12 @@ export class People extends Store {
     this.#bearers.set(displayName, (this.#bearers.get(displayName) ?? new Set()).add(peer));
     if (this.#known.size > PEOPLE_MAX) this.#drop(this.#known.keys().next().value ?? "");
     if (before !== displayName) this.changed();
+  }
+
+  /** Notes that new names may have been missed. They are read again when they are next shown. */
+  outdate() {
+    const soon = Date.now() + OUTDATED_MS;
+    for (const known of this.#known.values()) if (known.dueAt !== Infinity) known.dueAt = Math.min(known.dueAt, soon);
   }
 
   /** Reads these names unless they are known. */

@@ -43,11 +43,13 @@ export interface SessionOptions {
   onObstacle?: (error: unknown) => void;
 }
 
+/** Without `ids`, any message of the room may have changed. Without a room, any message may have. */
+type ChangeListener = (room?: string, ids?: string[]) => void;
+
 /** The list stops loading here, and the sidebar then says so. */
 export const ROOMS_MAX = 20_000;
 /** A router reports the presence of this many people to a session. */
 const PRESENCE_MAX = 1_000;
-const BLOCKED_MAX = 1_000;
 
 /**
  * Everything that belongs to one user: the connection, the lists, the rooms, the route and the open dialogs. A change
@@ -84,7 +86,7 @@ export class ChatSession extends Store {
   onFailure: (error: unknown) => void = this.overlays.fail;
   #lastRoom: Saved<string>;
   #presence: Map<string, Presence> = new Map();
-  #changeListeners: Set<(room: string | undefined) => void> = new Set();
+  #changeListeners: Set<ChangeListener> = new Set();
   #watched = "-";
 
   constructor(
@@ -106,7 +108,7 @@ export class ChatSession extends Store {
     this.places = new Places(this.name);
     this.seenMentions = new SeenMentions(storage.prefix);
     for (const list of [this.conversations, this.threads]) list.subscribe((items) => this.seenMentions.follow(items));
-    this.onMessagesChanged((room) => this.copies.outdate(room));
+    this.onMessagesChanged((room, ids) => this.copies.outdate(room, ids));
     this.canFailOver = urls.length > 1;
     this.#lastRoom = new Saved("localStorage", `${storage.prefix}last-room`, "");
     if (tab) this.navigation.attach(tab, "#");
@@ -117,7 +119,6 @@ export class ChatSession extends Store {
       this.rooms.listChanged();
       this.#watch();
     });
-    void this.#loadBlocks();
   }
 
   close() {
@@ -185,35 +186,24 @@ export class ChatSession extends Store {
 
   async setBlocked(peer: string, blocked: boolean) {
     await this.http.blocks[blocked ? "add" : "remove"](peer);
-    this.blocked = new Set(blocked ? [...this.blocked, peer] : [...this.blocked].filter((other) => other !== peer));
-    this.changed();
-    void this.conversations.refresh();
-    void this.threads.refresh();
+    this.#setBlocks(blocked ? [...this.blocked, peer] : [...this.blocked].filter((other) => other !== peer));
   }
 
   /** Reads a group and the lists again after the user has joined, left or changed it. */
   async groupChanged(name: string) {
-    this.#reloadGroups(name);
+    this.#reloadGroup(name);
     await this.conversations.refresh();
   }
 
-  /**
-   * Calls the listener when stored messages of a room may have changed, and without a room if those of any may have.
-   * Returns its undo.
-   */
-  onMessagesChanged(listener: (room: string | undefined) => void) {
+  /** Calls the listener when stored messages may have changed. Returns its undo. */
+  onMessagesChanged(listener: ChangeListener) {
     this.#changeListeners.add(listener);
     return () => void this.#changeListeners.delete(listener);
   }
 
-  async #loadBlocks() {
-    try {
-      const { blocked } = await this.http.blocks.list({ limit: BLOCKED_MAX });
-      this.blocked = new Set(blocked.map(({ peer }) => peer));
-      this.changed();
-    } catch {
-      // The next connection reads them again.
-    }
+  #setBlocks(peers: string[]) {
+    this.blocked = new Set(peers);
+    this.changed();
   }
 
   #watch() {
@@ -229,30 +219,33 @@ export class ChatSession extends Store {
         this.#presence.set(presence.peer, presence);
         this.changed();
       },
-      // Otherwise the first open room would change the selection, and every list would read again.
-      onTyping: () => {},
-      onChanged: ({ conversation, lastSequence }) => {
-        if (!lastSequence) this.#changeListeners.forEach((listener) => listener(roomOf(conversation, this.name)));
-      },
-      onGroupChanged: ({ conversation }) => this.#reloadGroups(conversation),
+      onRevised: ({ conversation, ids }) =>
+        this.#changeListeners.forEach((listener) => listener(roomOf(conversation, this.name), ids)),
+      onGroupChanged: ({ conversation, othersOnly }) =>
+        othersOnly ? this.rooms.reload(conversation) : this.#reloadGroup(conversation),
+      onName: ({ peer, displayName }) => this.people.learn(peer, displayName),
+      onBlocks: (blocked) => this.#setBlocks(blocked),
+      onSync: ({ continued, invited }) => continued || this.catchUp(invited),
     });
   }
 
-  /** Reads one group again, or without a name all that are on the screen. */
-  #reloadGroups(name?: string) {
+  #reloadGroup(name: string) {
     this.rooms.reload(name);
     void this.invitations.reload();
   }
 
-  /** Reads again what a missed signal may have changed. */
-  catchUp() {
-    this.#reloadGroups();
-    this.#changeListeners.forEach((listener) => listener(undefined));
-    void this.#loadBlocks();
+  /**
+   * Reads again what a missed signal may have changed.
+   * @param invited false if the user is known to have no invitations
+   */
+  catchUp(invited = true) {
+    this.rooms.reload();
+    this.people.outdate();
+    if (invited || this.invitations.data?.length !== 0) void this.invitations.reload();
+    this.#changeListeners.forEach((listener) => listener());
   }
 
   setConnected(connected: boolean, obstacle?: unknown) {
-    if (connected && !this.connected) this.catchUp();
     this.connected = connected;
     this.obstacle = obstacle;
     this.changed();

@@ -48,7 +48,9 @@ export class Thread extends Query<Awaited<ReturnType<HttpApi["thread"]>>> implem
     return undoAll([
       super.subscribe(listener),
       this.#session.threads.subscribe(onListChanged),
-      this.#session.onMessagesChanged((room = this.#room) => room === this.#room && this.reload()),
+      this.#session.onMessagesChanged((room = this.#room, ids = [this.id]) => {
+        if (room === this.#room && ids.includes(this.id)) void this.reload();
+      }),
     ]);
   }
 

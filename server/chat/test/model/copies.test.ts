@@ -18,7 +18,7 @@ test("a copy on the screen follows a deletion", async (t) => {
   assert.equal(copy.message?.text, "the code is 1234");
 
   message = stored("books/3", { text: "", retracted: true });
-  signals.onChanged?.({ conversation: "books" });
+  signals.onRevised?.({ conversation: "books" });
   await settle();
 
   assert.deepEqual([copy.message?.text, copy.message?.retracted], ["", true]);

@@ -108,9 +108,9 @@ test("joining lets the user write, even if another device has joined first", asy
 test("a reader cannot write, and neither can a user who has blocked the other person", async (t) => {
   serve(t, {
     "GET /v1/groups/news": group("news", { role: "reader" }),
-    "GET /v1/blocked": { blocked: [{ peer: "mal" }] },
   });
-  const { session, conversations } = sessionOf(t);
+  const { session, conversations, signals } = sessionOf(t);
+  signals.onBlocks?.(["mal"]);
   conversations.set(channel("news"), direct("mal"));
 
   assert.equal((await show(session, "news")).obstacle, "read-only");
@@ -188,11 +188,11 @@ test("a thread reads again after a change in its room", async (t) => {
   await settle();
 
   replies = 2;
-  signals.onChanged?.({ conversation: "films" });
+  signals.onRevised?.({ conversation: "films" });
   await settle();
   assert.equal(thread.data?.replies, 1);
 
-  signals.onChanged?.({ conversation: "books" });
+  signals.onRevised?.({ conversation: "books" });
   await settle();
   assert.equal(thread.data?.replies, 2);
 });

@@ -10,11 +10,10 @@ const cursorOf = (body: unknown) => (body as { cursor?: string }).cursor;
 test("a search passes empty pages, and leaves out blocked people", async (t) => {
   const messages = [stored("books/2", { sender: "mal" }), stored("books/1")];
   serve(t, {
-    "GET /v1/blocked": { blocked: [{ peer: "mal" }] },
     [SEARCH]: (_, body) => (cursorOf(body) ? { messages, cursor: null } : { messages: [], cursor: "c" }),
   });
-  const { session } = sessionOf(t);
-  await settle();
+  const { session, signals } = sessionOf(t);
+  signals.onBlocks?.(["mal"]);
 
   const search = new MessageSearch(session, "hello");
   await settle();

@@ -54,6 +54,21 @@ public sealed interface Effect {
     /** A channel got messages up to this sequence. It follows the entry's {@link GroupChanged} effects. */
     record ChannelAppended(String channel, long lastSequence) implements Effect {}
 
+    /** Stored messages of a channel changed. No change so far has a higher revision. */
+    record ChannelRevised(String channel, long revision) implements Effect {}
+
+    /** The retention deleted messages. */
+    record Trimmed(String conversation) implements Effect {}
+
+    /** The peer's own reactions changed. */
+    record Reacted(String peer, String conversation) implements Effect {}
+
+    /** @param listed whether the directory has listed the peer, before or after the change */
+    record Renamed(String peer, boolean listed) implements Effect {}
+
+    /** The peer has blocked or unblocked the other one. */
+    record BlockChanged(String peer, String other) implements Effect {}
+
     /** A message in a channel mentions the peer. */
     record Mentioned(String peer, String channel) implements Effect {}
 

@@ -81,9 +81,9 @@ public interface TimelineView {
     /**
      * A position in a conversation's changes. It is valid in one history of the cluster, and while the viewer can read the same range.
      *
-     * @param visibleFrom the first sequence that the viewer's current membership shows; 0 without one
+     * @param membership the first sequence that the viewer's current membership shows. For a former member, the time of its departure, or 0.
      */
-    record Revision(long epoch, long visibleFrom, long number) {}
+    record Revision(long epoch, long membership, long number) {}
 
     /**
      * @param revision empty before log format 15

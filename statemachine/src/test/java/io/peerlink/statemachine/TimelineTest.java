@@ -214,7 +214,7 @@ final class TimelineTest {
         scenario.drain();
         assertThat(changes("bob", TEAM, missed)).isEmpty();
         assertThat(changes("bob", TEAM, current).orElseThrow().trimmedUpTo()).isOne();
-        assertThat(changes("bob", TEAM, new Revision(current.epoch() + 1, current.visibleFrom(), current.number())))
+        assertThat(changes("bob", TEAM, new Revision(current.epoch() + 1, current.membership(), current.number())))
                 .as("after a restore")
                 .isEmpty();
         scenario.execute("bob", Commands.leaveGroup(TEAM));

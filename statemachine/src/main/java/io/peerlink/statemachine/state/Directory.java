@@ -2,10 +2,12 @@ package io.peerlink.statemachine.state;
 
 import com.google.protobuf.Empty;
 import io.peerlink.state.v1.ProfileRecord;
+import io.peerlink.statemachine.Effect;
 import io.peerlink.statemachine.Formats;
 import io.peerlink.statemachine.store.KeyCodec;
 import io.peerlink.statemachine.store.Rows;
 import io.peerlink.statemachine.store.Transaction;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -38,6 +40,10 @@ public final class Directory {
         Transaction transaction = state.transaction();
         byte[] key = KeyCodec.name(peer);
         ProfileRecord before = transaction.get(Tables.PROFILES, key);
+        ProfileRecord shown = Objects.requireNonNullElse(find(transaction, peer), ProfileRecord.getDefaultInstance());
+        if (!shown.getDisplayName().equals(profile.getDisplayName())) {
+            state.reportOnce(new Effect.Renamed(peer, before != null || listed));
+        }
         if (before != null) {
             indexKeys(peer, before).forEach(entry -> transaction.delete(Tables.DIRECTORY, entry));
             transaction.delete(Tables.PROFILES, key);

@@ -5,6 +5,7 @@ import io.peerlink.log.v1.BackEndCommand;
 import io.peerlink.state.v1.ChangedMessageRecord;
 import io.peerlink.state.v1.ReactionCount;
 import io.peerlink.state.v1.ReactionRecord;
+import io.peerlink.statemachine.Effect;
 import io.peerlink.statemachine.Formats;
 import io.peerlink.statemachine.store.KeyCodec;
 import io.peerlink.statemachine.store.Rows;
@@ -210,6 +211,7 @@ public final class Reactions {
     private void store(String peer, List<String> keys) {
         byte[] own = KeyCodec.numbered(peer, conversation, sequence);
         byte[] reactor = reactorKey(peer);
+        state.reportOnce(new Effect.Reacted(peer, conversation));
         if (keys.isEmpty()) {
             transaction.delete(Tables.REACTIONS, own);
             transaction.delete(Tables.REACTORS, reactor);

@@ -3,6 +3,7 @@ package io.peerlink.statemachine.state;
 import io.peerlink.state.v1.ChangeRecord;
 import io.peerlink.state.v1.ChangedMessageRecord;
 import io.peerlink.state.v1.RevisionRecord;
+import io.peerlink.statemachine.Conversations;
 import io.peerlink.statemachine.Effect;
 import io.peerlink.statemachine.Formats;
 import io.peerlink.statemachine.store.KeyCodec;
@@ -125,6 +126,7 @@ public final class Revisions {
 
     /** @param aboveFloor true if some of the deleted messages follow a kept one, so that the floor does not describe the deletion */
     public void trimmed(Interval range, boolean aboveFloor) {
+        state.reportOnce(new Effect.Trimmed(conversation));
         if (isRecording()) {
             if (aboveFloor) {
                 requireReload();
@@ -167,11 +169,15 @@ public final class Revisions {
 
     private RevisionRecord.Builder next() {
         RevisionRecord before = of(transaction, conversation);
-        return before.toBuilder()
-                .setRevision(Math.max(
-                                before.getRevision(),
-                                afterEntry(state.entry().position().index() - 1))
-                        + 1);
+        long revision = Math.max(
+                        before.getRevision(),
+                        afterEntry(state.entry().position().index() - 1))
+                + 1;
+        if (!Conversations.isDirect(conversation) && state.groups().isChannel(conversation)) {
+            state.reportOnce(new Effect.ChannelRevised(
+                    conversation, afterEntry(state.entry().position().index())));
+        }
+        return before.toBuilder().setRevision(revision);
     }
 
     private byte[] key(long number) {

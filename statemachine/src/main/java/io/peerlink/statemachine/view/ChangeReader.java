@@ -8,6 +8,7 @@ import io.peerlink.state.v1.FormerMemberRecord;
 import io.peerlink.state.v1.ReactionCount;
 import io.peerlink.state.v1.RevisionRecord;
 import io.peerlink.statemachine.BodyLimit;
+import io.peerlink.statemachine.ChannelView;
 import io.peerlink.statemachine.Formats;
 import io.peerlink.statemachine.StateView;
 import io.peerlink.statemachine.TimelineView.Message;
@@ -54,6 +55,11 @@ final class ChangeReader {
     private int counted;
 
     ChangeReader(ReadSnapshot rows, MessageReader messages, String conversation, String viewer) {
+        this(rows, messages, conversation, viewer, visibleFrom(rows, conversation, viewer));
+    }
+
+    private ChangeReader(
+            ReadSnapshot rows, MessageReader messages, String conversation, String viewer, long visibleFrom) {
         this.rows = rows;
         this.messages = messages;
         this.conversation = conversation;
@@ -61,8 +67,21 @@ final class ChangeReader {
         this.record = Revisions.of(rows, conversation);
         this.applied = Objects.requireNonNullElse(
                 rows.get(Tables.APPLIED, Tables.appliedKey()), AppliedRecord.getDefaultInstance());
+        this.visibleFrom = visibleFrom;
+    }
+
+    /** Reads for a member of a channel, who sees all of it. The caller must check the membership. The empty name stands for any member. */
+    static ChangeReader ofChannel(ReadSnapshot rows, MessageReader messages, String channel, String member) {
+        return new ChangeReader(rows, messages, channel, member, 1);
+    }
+
+    private static long visibleFrom(ReadSnapshot rows, String conversation, String viewer) {
         Interval visible = GroupVisibility.latestVisible(rows, conversation, viewer, Interval.OPEN);
-        this.visibleFrom = visible != null && visible.last() == Interval.OPEN ? visible.first() : 0;
+        return visible != null && visible.last() == Interval.OPEN ? visible.first() : 0;
+    }
+
+    ChannelView.Position position() {
+        return new ChannelView.Position(stored().last(), at(newestVisible()), trimmedUpTo());
     }
 
     /** Returns the current revision, which does not move with changes that the viewer cannot see. */
@@ -71,7 +90,11 @@ final class ChangeReader {
     }
 
     private Revision at(long number) {
-        return new Revision(applied.getEpoch(), visibleFrom, number);
+        // What a former member may see depends on its last departure.
+        long membership = visibleFrom > 0
+                ? visibleFrom
+                : Departure.of(rows, conversation, viewer).timeOrZero();
+        return new Revision(applied.getEpoch(), membership, number);
     }
 
     /** The snapshot's own position is always a valid revision, and reveals nothing about the conversation. */
@@ -191,11 +214,11 @@ final class ChangeReader {
     }
 
     /** Returns empty if the client must reload. */
-    Optional<Page> changes(Revision since, int messagesMax, BodyLimit bodies) {
+    Optional<Page> changes(Revision since, int messagesMax, long bytesMax, BodyLimit bodies) {
         if (!since.equals(at(since.number())) || since.number() < record.getCompleteAfter() || since.number() > now()) {
             return Optional.empty();
         }
-        Scan scan = new Scan(messagesMax, bodies);
+        Scan scan = new Scan(messagesMax, bytesMax, bodies);
         if (since.number() < record.getRevision()) {
             rows.scanFrom(Tables.CHANGES, KeyCodec.prefix(conversation), since.number() + 1, scan::add);
         }
@@ -211,6 +234,7 @@ final class ChangeReader {
 
     private final class Scan {
         private final int messagesMax;
+        private final long bytesMax;
         private final BodyLimit bodies;
         private final long floor = stored().first();
         private final List<Message> found = new ArrayList<>();
@@ -221,7 +245,8 @@ final class ChangeReader {
         private boolean more;
         private boolean incomplete;
 
-        private Scan(int messagesMax, BodyLimit bodies) {
+        private Scan(int messagesMax, long bytesMax, BodyLimit bodies) {
+            this.bytesMax = bytesMax;
             this.bodies = bodies;
             this.messagesMax = messagesMax;
         }
@@ -240,10 +265,7 @@ final class ChangeReader {
             StateView.MessagesView message = bodies.applyTo(Departure.visible(rows, viewer, row.view(sequence)));
             bytes += message.bodyBytes() + message.metadata().size();
             runBytes += row.run().bytes();
-            more = !found.isEmpty()
-                    && (found.size() == messagesMax
-                            || bytes > StateView.HISTORY_BODY_BYTES_MAX
-                            || runBytes > RUN_BYTES_MAX);
+            more = !found.isEmpty() && (found.size() == messagesMax || bytes > bytesMax || runBytes > RUN_BYTES_MAX);
             if (!more) {
                 found.add(describe(message, Optional.empty()));
                 last = change.lastNumber();

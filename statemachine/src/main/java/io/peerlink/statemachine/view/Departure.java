@@ -42,6 +42,10 @@ final class Departure {
                 : ShownMentions.to(viewer, rows, messages);
     }
 
+    long timeOrZero() {
+        return leftAtMs == NEVER ? 0 : leftAtMs;
+    }
+
     /** @param atMs when the text was written; 0 if that is unknown */
     boolean hides(String author, long atMs) {
         return leftAtMs != NEVER && !author.equals(viewer) && (atMs == 0 || atMs >= leftAtMs);

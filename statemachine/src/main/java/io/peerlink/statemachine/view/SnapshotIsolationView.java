@@ -1,10 +1,16 @@
 package io.peerlink.statemachine.view;
 
+import io.peerlink.state.v1.PeerRecord;
 import io.peerlink.statemachine.IsolationView;
 import io.peerlink.statemachine.state.Isolation;
+import io.peerlink.statemachine.state.Peers;
+import io.peerlink.statemachine.state.Tables;
+import io.peerlink.statemachine.store.KeyCodec;
 import io.peerlink.statemachine.store.ReadSnapshot;
 import io.peerlink.statemachine.store.RocksStore;
 import io.peerlink.statemachine.store.Rows;
+import java.util.Collection;
+import java.util.HashSet;
 import java.util.Set;
 import java.util.function.Predicate;
 
@@ -21,6 +27,25 @@ final class SnapshotIsolationView implements IsolationView {
     @Override
     public boolean hidesPeer(String peer, String viewer) {
         return test(rows -> new Isolation(rows, isolated).hidesPeer(peer, viewer));
+    }
+
+    @Override
+    public Set<String> withoutProfiles(Collection<String> peers, Collection<String> viewers) {
+        Set<String> found = new HashSet<>();
+        try (ReadSnapshot rows = store.snapshot()) {
+            Isolation isolation = new Isolation(rows, isolated);
+            for (String peer : peers) {
+                PeerRecord record = Peers.findOrEmpty(rows, peer);
+                viewers.stream()
+                        .filter(viewer -> !viewer.equals(peer))
+                        .filter(viewer -> record.getErased()
+                                || (record.getBlocked() > 0
+                                        && rows.get(Tables.BLOCKS, KeyCodec.names(peer, viewer)) != null)
+                                || isolation.hidesPeer(peer, viewer))
+                        .forEach(found::add);
+            }
+        }
+        return found;
     }
 
     @Override

@@ -100,7 +100,7 @@ final class SnapshotTimelineView implements TimelineView {
             String viewer, String conversation, Revision since, int messagesMax, BodyLimit bodies) {
         try (ReadSnapshot rows = store.snapshot()) {
             return new ChangeReader(rows, new MessageReader(rows, runs), conversation, viewer)
-                    .changes(since, messagesMax, bodies);
+                    .changes(since, messagesMax, StateView.HISTORY_BODY_BYTES_MAX, bodies);
         }
     }
 

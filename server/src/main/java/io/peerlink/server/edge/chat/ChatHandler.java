@@ -254,7 +254,8 @@ public final class ChatHandler {
     }
 
     private boolean hidesProfile(StateView view, String peer, String viewer) {
-        return !peer.equals(viewer)
-                && (view.isBlocked(peer, viewer) || view.isolation(isolated).hidesPeer(peer, viewer));
+        return !view.isolation(isolated)
+                .withoutProfiles(List.of(peer), List.of(viewer))
+                .isEmpty();
     }
 }

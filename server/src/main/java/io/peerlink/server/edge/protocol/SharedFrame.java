@@ -29,8 +29,9 @@ public final class SharedFrame {
     /** Returns the frame without the bodies that the limit omits. Sessions with the same limit share the result. */
     public SharedFrame within(BodyLimit limit) {
         Signal signal = frame.getSignal();
-        // No body is larger than its signal.
-        if (!(signal.hasPosted() || signal.hasSent()) || signal.getSerializedSize() <= limit.bytesMax()) {
+        // No body is larger than its signal, unless it was cut.
+        boolean mayOmit = signal.getUpdated().getBrief() || signal.getSerializedSize() > limit.bytesMax();
+        if (!(signal.hasPosted() || signal.hasSent() || signal.hasUpdated()) || !mayOmit) {
             return this;
         }
         return limited.computeIfAbsent(limit, _ -> {

@@ -136,7 +136,7 @@ public final class TimelineQueries {
 
     public static String text(Optional<TimelineView.Revision> revision) {
         return revision.map(known -> Long.toString(known.epoch(), RADIX) + "-"
-                        + Long.toString(known.visibleFrom(), RADIX) + "-" + Long.toString(known.number(), RADIX))
+                        + Long.toString(known.membership(), RADIX) + "-" + Long.toString(known.number(), RADIX))
                 .orElse("");
     }
 
@@ -169,7 +169,7 @@ public final class TimelineQueries {
         return page.messages().stream().map(TimelineQueries::message).toList();
     }
 
-    static Messages message(TimelineView.Message message) {
+    public static Messages message(TimelineView.Message message) {
         Messages.Builder wire = FrameMapper.messages(message.content()).toBuilder()
                 .setReplies(message.replies().count())
                 .setLastReply(message.replies().lastSequence())

@@ -27,7 +27,7 @@ final class SessionSignals {
     SessionSignals(Signals signals, Principal principal, FrameWriter writer) {
         this.signals = signals;
         this.principal = principal;
-        this.watcher = new Watcher(principal.peer(), writer::isWritable, writer::write);
+        this.watcher = new Watcher(principal.peer(), principal.has(Scope.SELF), writer::isWritable, writer::write);
     }
 
     synchronized void open() {
@@ -62,6 +62,7 @@ final class SessionSignals {
                             .setTyping(watch.getTyping())
                             .setChanges(watch.getChanges())
                             .setThreads(watch.getThreads())
+                            .setUpdates(watch.getUpdates())
                             .setCancelledJobs(watch.getCancelledJobs())
                             .addAllPresenceOf(peers)
                             .addAllChannels(watch.getChannelsList().stream()

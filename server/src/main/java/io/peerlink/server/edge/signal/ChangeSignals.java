@@ -15,7 +15,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -33,6 +32,7 @@ final class ChangeSignals {
 
     private enum Kind {
         MESSAGES,
+        TRIMMED,
         /** In a channel. */
         NEW_MESSAGES,
         GROUP,
@@ -49,13 +49,32 @@ final class ChangeSignals {
         }
     }
 
-    /** Covers the changed messages. */
-    private record Range(long first, long last) {
-        static final Range NONE = new Range(0, 0);
+    /**
+     * Covers the changed messages.
+     *
+     * @param othersOnly true if only memberships have changed
+     */
+    private record Range(long first, long last, boolean othersOnly) {
+        static final Range NONE = new Range(0, 0, false);
+        static final Range MEMBERS = new Range(0, 0, true);
 
         Range join(Range other) {
-            return new Range(Math.min(first, other.first), Math.max(last, other.last));
+            return new Range(Math.min(first, other.first), Math.max(last, other.last), othersOnly && other.othersOnly);
         }
+    }
+
+    /** The sessions that get signals. */
+    interface Recipients {
+        /** Includes every peer that watches. */
+        Set<String> online();
+
+        boolean watches(String peer);
+
+        /** Returns true if the peer has a session that watches changes, and gets no pushes for this conversation. */
+        boolean mustRead(String peer, String conversation);
+
+        /** @param isPersonal true if the change concerns this peer in particular */
+        void send(String peer, SharedFrame frame, boolean isPersonal);
     }
 
     private final Map<Subject, Range> pending = new ConcurrentHashMap<>();
@@ -68,7 +87,10 @@ final class ChangeSignals {
     void add(Effect effect, Predicate<String> watches) {
         switch (effect) {
             case Effect.MessagesChanged changed ->
-                put(new Subject(Kind.MESSAGES, changed.conversation(), ""), new Range(changed.first(), changed.last()));
+                put(
+                        new Subject(Kind.MESSAGES, changed.conversation(), ""),
+                        new Range(changed.first(), changed.last(), false));
+            case Effect.Trimmed trimmed -> put(new Subject(Kind.TRIMMED, trimmed.conversation(), ""), Range.NONE);
             case Effect.ChannelAppended appended ->
                 put(new Subject(Kind.NEW_MESSAGES, appended.channel(), ""), Range.NONE);
             case Effect.Mentioned mentioned
@@ -79,7 +101,7 @@ final class ChangeSignals {
             case Effect.GroupChanged group -> {
                 put(
                         new Subject(group.adminsOnly() ? Kind.GROUP_FOR_ADMINS : Kind.GROUP, group.group(), ""),
-                        Range.NONE);
+                        group.peer().isEmpty() ? Range.NONE : Range.MEMBERS);
                 if (watches.test(group.peer())) {
                     put(new Subject(Kind.GROUP, group.group(), group.peer()), Range.NONE);
                 }
@@ -100,37 +122,35 @@ final class ChangeSignals {
         }
     }
 
-    /**
-     * Sends the signals that are due. Returns false if changes were dropped since the last call.
-     *
-     * @param online includes every peer that watches
-     */
-    boolean publish(
-            LinearizableReads reads,
-            Set<String> online,
-            Predicate<String> watches,
-            BiConsumer<String, SharedFrame> send) {
+    /** Sends the signals that are due. Returns false if changes were dropped since the last call. */
+    boolean publish(LinearizableReads reads, Recipients recipients) {
         sweeps++;
         resting.values().removeIf(until -> until <= sweeps);
-        Map<Subject, List<Subject>> due = pending.keySet().stream()
+        pending.keySet().stream()
                 .filter(subject -> !resting.containsKey(subject))
-                .collect(Collectors.groupingBy(Subject::forEveryone));
-        due.forEach((merged, subjects) -> {
-            List<String> peers = subjects.stream()
-                    .flatMap(subject -> reads.read(view -> take(view, subject, online, watches)).stream())
-                    .distinct()
-                    .toList();
-            if (!peers.isEmpty()) {
-                SharedFrame frame = Watcher.frame(reads.read(view -> signal(view, merged)));
-                peers.forEach(peer -> send.accept(peer, frame));
-            }
-        });
+                .collect(Collectors.groupingBy(Subject::forEveryone))
+                .forEach((merged, subjects) -> publish(reads, recipients, merged, subjects));
         return !overflowed.getAndSet(false);
     }
 
-    /** Removes a pending subject, and returns its recipients. */
-    private List<String> take(StateView view, Subject subject, Set<String> online, Predicate<String> watches) {
-        Range range = Objects.requireNonNull(pending.remove(subject));
+    private void publish(LinearizableReads reads, Recipients recipients, Subject merged, List<Subject> subjects) {
+        Map<String, Boolean> othersOnlyByPeer = new HashMap<>();
+        Set<String> personal = subjects.stream().map(Subject::peer).collect(Collectors.toSet());
+        for (Subject subject : subjects) {
+            Range range = Objects.requireNonNull(pending.remove(subject));
+            reads.read(view -> audience(view, subject, range, recipients))
+                    .forEach(peer -> othersOnlyByPeer.merge(peer, range.othersOnly(), Boolean::logicalAnd));
+        }
+        Map<Boolean, SharedFrame> frames = new HashMap<>();
+        othersOnlyByPeer.forEach((peer, othersOnly) -> recipients.send(
+                peer,
+                frames.computeIfAbsent(
+                        othersOnly, _ -> Watcher.frame(reads.read(view -> signal(view, merged, othersOnly)))),
+                personal.contains(peer)));
+    }
+
+    /** Returns the recipients of a subject, and lets it rest. */
+    private List<String> audience(StateView view, Subject subject, Range range, Recipients recipients) {
         if (!subject.peer().isEmpty()) {
             if (subject.kind() != Kind.NEW_MESSAGES) {
                 return List.of(subject.peer());
@@ -143,8 +163,12 @@ final class ChangeSignals {
         if (Conversations.isDirect(subject.conversation())) {
             return Conversations.sides(subject.conversation());
         }
+        Predicate<String> watches = subject.forEveryone().kind() == Kind.GROUP
+                ? recipients::watches
+                : peer -> recipients.mustRead(peer, subject.conversation());
         GroupView.Audience audience = view.groups()
-                .audience(subject.conversation(), subject.kind() == Kind.GROUP_FOR_ADMINS, online, watches);
+                .audience(
+                        subject.conversation(), subject.kind() == Kind.GROUP_FOR_ADMINS, recipients.online(), watches);
         resting.put(subject, sweeps + restMs(subject.kind(), audience) / Signals.SWEEP_MS);
         return subject.kind() == Kind.MESSAGES
                 ? view.timelines().readers(audience.peers(), subject.conversation(), range.first(), range.last())
@@ -158,14 +182,15 @@ final class ChangeSignals {
         return kind == Kind.NEW_MESSAGES ? Math.max(NEW_MESSAGES_REST_MS, restMs) : restMs;
     }
 
-    private static Signal signal(StateView view, Subject subject) {
+    private static Signal signal(StateView view, Subject subject, boolean othersOnly) {
         ChangedConversation conversation = ChangedConversation.newBuilder()
                 .setConversation(subject.conversation())
+                .setOthersOnly(othersOnly)
                 .setLastSequence(
                         subject.kind() == Kind.NEW_MESSAGES ? view.channels().lastSequence(subject.conversation()) : 0)
                 .build();
         return switch (subject.kind()) {
-            case MESSAGES, NEW_MESSAGES ->
+            case MESSAGES, TRIMMED, NEW_MESSAGES ->
                 Signal.newBuilder().setChanged(conversation).build();
             case GROUP, GROUP_FOR_ADMINS ->
                 Signal.newBuilder().setGroupChanged(conversation).build();

@@ -2,39 +2,33 @@ package io.peerlink.server.edge.signal;
 
 import com.google.common.util.concurrent.MoreExecutors;
 import io.peerlink.protocol.v1.ChangedConversation;
-import io.peerlink.protocol.v1.Posted;
 import io.peerlink.protocol.v1.Signal;
-import io.peerlink.server.edge.protocol.FrameMapper;
 import io.peerlink.server.edge.protocol.SharedFrame;
 import io.peerlink.server.raft.LinearizableReads;
 import io.peerlink.server.raft.LogUnavailableException;
 import io.peerlink.statemachine.ChannelView;
 import io.peerlink.statemachine.Effect;
-import io.peerlink.statemachine.StateView.MessagesView;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.stream.Collectors;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 
 /**
- * Pushes the new messages of channels from this router's replica to the sessions that watch them. It queues no message: a channel has only
- * a position, and a watcher that cannot take a frame loses it. One task at a time changes the watches and pushes. Thread-safe.
+ * Pushes the new messages and the changes of channels from this router's replica to the sessions that watch or list them. It queues no
+ * message: a channel has only a position, and a watcher that cannot take a frame loses it. One task at a time changes the watches and
+ * pushes. Thread-safe.
  */
 final class ChannelWatches {
-    /** Half of what a session may have unsent. */
-    private static final int FRAME_BYTES = 32 * 1024;
-    /** If this router is further behind a channel, its watchers read the history instead. */
-    private static final int BACKLOG_MAX = 10_000;
-
     /** The delivery of frames to watchers. */
     interface Streams {
         /** Returns false if the frame was dropped, because the watcher is behind. */
@@ -46,33 +40,23 @@ final class ChannelWatches {
     private final LinearizableReads reads;
     private final Executor serial;
     private final Streams streams;
-    private final Map<String, Channel> channels = new ConcurrentHashMap<>();
+    private final LongSupplier clockMs;
+    private final Set<String> isolated;
+    private final Map<String, WatchedChannel> channels = new ConcurrentHashMap<>();
+    /** The watchers that get every channel of their peer. */
+    private final Map<String, List<Watcher>> listers = new ConcurrentHashMap<>();
+    /** The peers of listers that may have joined a channel. */
+    private final Set<String> joined = ConcurrentHashMap.newKeySet();
     /** Closed watchers that may still be in a channel. */
     private final Queue<Watcher> closed = new ConcurrentLinkedQueue<>();
 
-    private static final class Channel {
-        private final String name;
-        private final Map<String, List<Watcher>> byPeer = new ConcurrentHashMap<>();
-        /** The watching peers whose membership has changed. The empty name stands for the channel itself. */
-        private final Set<String> changed = ConcurrentHashMap.newKeySet();
-
-        private final AtomicBoolean scheduled = new AtomicBoolean();
-        private volatile long appliedUpTo;
-        private volatile long pushedUpTo;
-
-        private Channel(String name) {
-            this.name = name;
-        }
-
-        private boolean hasWork() {
-            return appliedUpTo > pushedUpTo || !changed.isEmpty();
-        }
-    }
-
-    ChannelWatches(LinearizableReads reads, Executor executor, Streams streams) {
+    ChannelWatches(
+            LinearizableReads reads, Executor executor, Streams streams, LongSupplier clockMs, Set<String> isolated) {
         this.reads = reads;
         this.serial = MoreExecutors.newSequentialExecutor(executor);
         this.streams = streams;
+        this.clockMs = clockMs;
+        this.isolated = isolated;
     }
 
     /**
@@ -82,7 +66,7 @@ final class ChannelWatches {
      */
     CompletableFuture<List<String>> watch(Watcher watcher, List<String> names) {
         watcher.unreportedEnds.clear();
-        if (names.isEmpty() && watcher.channels.isEmpty()) {
+        if (names.isEmpty() && !watcher.selection.getUpdates() && !watcher.followsChannels()) {
             return CompletableFuture.completedFuture(List.of());
         }
         List<String> continued = new ArrayList<>(names);
@@ -102,12 +86,13 @@ final class ChannelWatches {
     private List<String> replace(Watcher watcher, List<String> names, List<String> continued) {
         List.copyOf(watcher.channels).stream()
                 .filter(name -> !names.contains(name))
-                .forEach(name -> remove(watcher, name));
+                .forEach(name -> remove(watcher, watcher.channels, name));
+        setLister(watcher, watcher.selection.getUpdates());
         List<String> refused = new ArrayList<>();
         for (String name : names) {
             if (!watcher.channels.contains(name)) {
                 continued.removeIf(name::equals);
-                if (!add(watcher, name)) {
+                if (!add(watcher, watcher.channels, name)) {
                     refused.add(name);
                 }
             }
@@ -118,67 +103,158 @@ final class ChannelWatches {
         return refused;
     }
 
-    /** It registers the watcher before it reads, so that each change is either in the state or among the later effects. */
-    private boolean add(Watcher watcher, String name) {
-        Channel channel = channels.computeIfAbsent(name, Channel::new);
-        boolean isNew = channel.byPeer.isEmpty();
-        channel.byPeer
-                .computeIfAbsent(watcher.peer(), _ -> new CopyOnWriteArrayList<>())
-                .add(watcher);
-        watcher.channels.add(name);
-        if (isNew) {
-            channel.pushedUpTo = reads.read(view -> view.channels().lastSequence(name));
+    private void setLister(Watcher watcher, boolean isLister) {
+        if (isLister == watcher.isLister) {
+            return;
         }
-        boolean isMember = reads.read(view -> view.channels().hasMember(name, watcher.peer()));
+        watcher.isLister = isLister;
+        if (isLister) {
+            register(listers, watcher);
+            addMemberships(watcher);
+        } else {
+            unregister(listers, watcher);
+            List.copyOf(watcher.listed).forEach(name -> remove(watcher, watcher.listed, name));
+        }
+    }
+
+    /** Returns the channels that it has added. */
+    private List<String> addMemberships(Watcher watcher) {
+        List<String> added = new ArrayList<>();
+        for (String name : reads.read(view -> view.channels().channelsOf(watcher.peer()))) {
+            if (!watcher.listed.contains(name) && add(watcher, watcher.listed, name)) {
+                added.add(name);
+            }
+        }
+        return added;
+    }
+
+    /** A list may have been read between the join and now, so it is told to read the channel again. */
+    private void addJoined() {
+        for (String peer : List.copyOf(joined)) {
+            joined.remove(peer);
+            for (Watcher watcher : listers.getOrDefault(peer, List.of())) {
+                for (String name : addMemberships(watcher)) {
+                    streams.offer(watcher, ChannelPush.reload(name, pushedIn(name)));
+                }
+            }
+        }
+    }
+
+    /**
+     * It registers the watcher before it reads, so that each change is either in the state or among the later effects.
+     *
+     * @param names the watcher's watched or listed channels
+     */
+    private boolean add(Watcher watcher, Set<String> names, String name) {
+        WatchedChannel channel = channels.computeIfAbsent(name, WatchedChannel::new);
+        boolean isNew = channel.byPeer.isEmpty();
+        if (!watcher.follows(name)) {
+            register(channel.byPeer, watcher);
+        }
+        names.add(channel.name);
+        boolean isMember = reads.read(view -> {
+            if (isNew) {
+                channel.start(view);
+            }
+            return view.channels().hasMember(name, watcher.peer());
+        });
         if (!isMember) {
-            remove(watcher, name);
+            remove(watcher, names, name);
         }
         return isMember;
     }
 
-    private void remove(Watcher watcher, String name) {
-        watcher.channels.remove(name);
-        channels.computeIfPresent(name, (_, channel) -> {
-            channel.byPeer.computeIfPresent(
-                    watcher.peer(),
-                    (peer, watchers) -> watchers.remove(watcher) && watchers.isEmpty() ? null : watchers);
-            return channel.byPeer.isEmpty() ? null : channel;
+    private void remove(Watcher watcher, Set<String> names, String name) {
+        if (names.remove(name) && !watcher.follows(name)) {
+            channels.computeIfPresent(name, (_, channel) -> {
+                unregister(channel.byPeer, watcher);
+                return channel.byPeer.isEmpty() ? null : channel;
+            });
+        }
+    }
+
+    private static void register(Map<String, List<Watcher>> byPeer, Watcher watcher) {
+        byPeer.merge(
+                watcher.peer(),
+                List.of(watcher),
+                (others, added) ->
+                        Stream.concat(others.stream(), added.stream()).toList());
+    }
+
+    private static void unregister(Map<String, List<Watcher>> byPeer, Watcher watcher) {
+        byPeer.computeIfPresent(watcher.peer(), (_, watchers) -> {
+            List<Watcher> others =
+                    watchers.stream().filter(each -> !each.equals(watcher)).toList();
+            return others.isEmpty() ? null : others;
         });
     }
 
     private void removeFromAll(Watcher watcher) {
-        List.copyOf(watcher.channels).forEach(name -> remove(watcher, name));
+        setLister(watcher, false);
+        List.copyOf(watcher.channels).forEach(name -> remove(watcher, watcher.channels, name));
     }
 
     /** Call it after the watcher is marked as closed. The next sweep releases it. */
     void close(Watcher watcher) {
-        if (!watcher.channels.isEmpty()) {
+        if (watcher.followsChannels()) {
             closed.add(watcher);
         }
     }
 
-    /** Runs on the apply thread, so it only hands off work. */
-    void onApplied(Effect effect) {
+    /** Runs on the apply thread, so it only hands off work. An entry's changes of members and reactors are recorded before its positions. */
+    void onApplied(List<Effect> effects) {
+        if (channels.isEmpty() && listers.isEmpty()) {
+            return;
+        }
+        effects.forEach(this::recordPeers);
+        List<WatchedChannel> moved = new ArrayList<>();
+        effects.forEach(effect -> recordPosition(effect).ifPresent(moved::add));
+        moved.forEach(this::schedule);
+    }
+
+    private void recordPeers(Effect effect) {
         switch (effect) {
-            case Effect.ChannelAppended appended -> {
-                Channel channel = channels.get(appended.channel());
-                if (channel != null) {
-                    channel.appliedUpTo = appended.lastSequence();
-                    schedule(channel);
-                }
-            }
-            case Effect.GroupChanged changed -> {
-                Channel channel = channels.get(changed.group());
-                if (channel != null && (changed.peer().isEmpty() || channel.byPeer.containsKey(changed.peer()))) {
-                    channel.changed.add(changed.peer());
-                    schedule(channel);
+            case Effect.Reacted(String peer, String name) ->
+                find(name).ifPresent(channel -> channel.reactors.add(peer));
+            case Effect.GroupChanged(String name, String peer, boolean _) -> {
+                find(name)
+                        .filter(channel -> peer.isEmpty() || channel.byPeer.containsKey(peer))
+                        .ifPresent(channel -> channel.changed.add(peer));
+                if (listers.containsKey(peer) && joined.add(peer)) {
+                    execute(this::addJoined);
                 }
             }
             default -> {}
         }
     }
 
-    /** Releases closed watchers, and repeats the work that a full executor has refused. */
+    /** Returns the channel that the effect concerns. */
+    private Optional<WatchedChannel> recordPosition(Effect effect) {
+        return switch (effect) {
+            case Effect.ChannelAppended(String name, long last) -> change(name, channel -> channel.appended(last));
+            case Effect.ChannelRevised(String name, long revision) ->
+                change(name, channel -> channel.revised(revision));
+            case Effect.Trimmed(String name) -> change(name, channel -> channel.revised(0));
+            case Effect.GroupChanged changed -> find(changed.group());
+            default -> Optional.empty();
+        };
+    }
+
+    private Optional<WatchedChannel> change(String name, Consumer<WatchedChannel> change) {
+        Optional<WatchedChannel> channel = find(name);
+        channel.ifPresent(change);
+        return channel;
+    }
+
+    private Optional<WatchedChannel> find(String name) {
+        return Optional.ofNullable(channels.get(name));
+    }
+
+    private ChannelView.Position pushedIn(String name) {
+        return find(name).orElseThrow().pushed();
+    }
+
+    /** Releases closed watchers, and does the work that has rested or that a full executor has refused. */
     void sweep() {
         if (!closed.isEmpty()) {
             execute(() -> {
@@ -187,49 +263,75 @@ final class ChannelWatches {
                 }
             });
         }
-        channels.values().stream().filter(Channel::hasWork).forEach(this::schedule);
+        if (!joined.isEmpty()) {
+            execute(this::addJoined);
+        }
+        channels.values().forEach(this::schedule);
     }
 
-    private void schedule(Channel channel) {
-        if (channel.scheduled.compareAndSet(false, true) && !execute(() -> push(channel))) {
+    private void schedule(WatchedChannel channel) {
+        if (channel.hasWork(clockMs.getAsLong())
+                && channel.scheduled.compareAndSet(false, true)
+                && !execute(() -> push(channel))) {
             channel.scheduled.set(false);
         }
     }
 
     private boolean execute(Runnable task) {
         try {
-            serial.execute(task);
+            serial.execute(() -> {
+                try {
+                    task.run();
+                } catch (LogUnavailableException _) {
+                    // The router is stopping or installing a checkpoint, and ends its sessions.
+                }
+            });
             return true;
         } catch (RejectedExecutionException e) {
             return false;
         }
     }
 
-    /** It reads the position before the changed memberships, so it knows every removal that precedes a message that it pushes. */
-    private void push(Channel channel) {
+    private void push(WatchedChannel channel) {
         channel.scheduled.set(false);
-        long last = channel.appliedUpTo;
-        try {
-            for (String peer : List.copyOf(channel.changed)) {
-                channel.changed.remove(peer);
-                checkMembership(channel, peer);
-            }
-            if (last - channel.pushedUpTo > BACKLOG_MAX) {
-                channel.pushedUpTo = last;
-                channel.byPeer.values().forEach(watchers -> watchers.forEach(streams::markBehind));
-            } else if (last > channel.pushedUpTo) {
-                pushPage(channel, last);
-            }
-        } catch (LogUnavailableException e) {
-            // The router is stopping or installing a checkpoint, and ends its sessions.
+        ChannelView.Known known = channel.known();
+        for (String peer : List.copyOf(channel.changed)) {
+            channel.changed.remove(peer);
+            checkMembership(channel, peer);
+        }
+        if (channel.byPeer.isEmpty()) {
             return;
         }
-        if (channel.hasWork()) {
-            schedule(channel);
+        if (channel.skipBacklog(known)) {
+            channel.byPeer.values().forEach(watchers -> watchers.forEach(streams::markBehind));
+        } else {
+            // Without a step, the channel waits for the effects of the entries that it has seen in the state.
+            reads.read(view -> channel.step(view, known)).ifPresent(step -> {
+                send(channel, step);
+                schedule(channel);
+            });
         }
     }
 
-    private void checkMembership(Channel channel, String peer) {
+    private void send(WatchedChannel channel, ChannelPush step) {
+        List<Watcher> watchers =
+                channel.byPeer.values().stream().flatMap(List::stream).toList();
+        List<String> viewers = watchers.stream()
+                .filter(watcher -> watcher.isLister && watcher.channels.contains(channel.name))
+                .map(Watcher::peer)
+                .toList();
+        ChannelPush named = viewers.isEmpty() ? step : reads.read(view -> step.withNames(view, isolated, viewers));
+        int frames = 0;
+        for (Watcher watcher : watchers) {
+            Optional<SharedFrame> frame = named.frameFor(watcher);
+            if (frame.isPresent() && streams.offer(watcher, frame.get())) {
+                frames++;
+            }
+        }
+        channel.rest(frames, clockMs.getAsLong());
+    }
+
+    private void checkMembership(WatchedChannel channel, String peer) {
         if (reads.read(view -> peer.isEmpty()
                 ? view.channels().exists(channel.name)
                 : view.channels().hasMember(channel.name, peer))) {
@@ -237,10 +339,24 @@ final class ChannelWatches {
         }
         for (String former : peer.isEmpty() ? List.copyOf(channel.byPeer.keySet()) : List.of(peer)) {
             for (Watcher watcher : channel.byPeer.getOrDefault(former, List.of())) {
-                remove(watcher, channel.name);
-                signalEnd(watcher, channel.name);
+                remove(watcher, watcher.listed, channel.name);
+                if (watcher.channels.contains(channel.name)) {
+                    remove(watcher, watcher.channels, channel.name);
+                    signalEnd(watcher, channel.name);
+                }
             }
         }
+    }
+
+    /** Tells a lister where its watched channels are, in order with their pushes. */
+    CompletableFuture<Void> sendPositions(Watcher watcher) {
+        if (!watcher.isLister || watcher.channels.isEmpty()) {
+            return CompletableFuture.completedFuture(null);
+        }
+        return CompletableFuture.runAsync(
+                () -> watcher.channels.forEach(
+                        name -> streams.offer(watcher, ChannelPush.position(name, pushedIn(name)))),
+                serial);
     }
 
     /** Sends the ends of watches that a watcher has missed while it was behind. The history would not show them. */
@@ -261,29 +377,5 @@ final class ChannelWatches {
             // The watcher may have caught up in between.
             streams.markBehind(watcher);
         }
-    }
-
-    private void pushPage(Channel channel, long last) {
-        ChannelView.Page page =
-                reads.read(view -> view.channels().read(channel.name, channel.pushedUpTo + 1, last, FRAME_BYTES));
-        channel.pushedUpTo = page.upToSequence();
-        if (page.messages().isEmpty()) {
-            return;
-        }
-        SharedFrame frame = posted(page.messages(), "");
-        Set<String> seeOtherMentions = page.messages().stream()
-                .filter(message -> !message.labels().dropped().isEmpty())
-                .map(MessagesView::sender)
-                .collect(Collectors.toSet());
-        channel.byPeer.forEach((peer, watchers) -> {
-            SharedFrame own = seeOtherMentions.contains(peer) ? posted(page.messages(), peer) : frame;
-            watchers.forEach(watcher -> streams.offer(watcher, own));
-        });
-    }
-
-    private static SharedFrame posted(List<MessagesView> messages, String viewer) {
-        Posted.Builder posted = Posted.newBuilder();
-        messages.forEach(message -> posted.addMessages(FrameMapper.messages(message.withMentionsFor(viewer))));
-        return Watcher.frame(Signal.newBuilder().setPosted(posted).build());
     }
 }

@@ -54,6 +54,8 @@ public final class Signals {
     private final Set<Watcher> behind = ConcurrentHashMap.newKeySet();
 
     private final ChangeSignals changes = new ChangeSignals();
+    private final ChangeRecipients recipients = new ChangeRecipients();
+    private final PeerSignals peers;
     private final ChannelWatches channels;
     private final AtomicBoolean publishing = new AtomicBoolean();
     private volatile Optional<SignalExchange> exchange = Optional.empty();
@@ -67,7 +69,8 @@ public final class Signals {
         this.reads = reads;
         this.executor = executor;
         this.clockMs = clockMs;
-        this.channels = new ChannelWatches(reads, executor, new ChannelWatches.Streams() {
+        this.peers = new PeerSignals(isolated);
+        ChannelWatches.Streams streams = new ChannelWatches.Streams() {
             @Override
             public boolean offer(Watcher watcher, SharedFrame frame) {
                 return !behind.contains(watcher) && Signals.this.offer(watcher, frame);
@@ -77,7 +80,8 @@ public final class Signals {
             public void markBehind(Watcher watcher) {
                 Signals.this.markBehind(watcher);
             }
-        });
+        };
+        this.channels = new ChannelWatches(reads, executor, streams, clockMs, isolated);
     }
 
     ClusterPresence presenceTables() {
@@ -135,6 +139,7 @@ public final class Signals {
         watcher.selection.getPresenceOfList().stream()
                 .filter(peer -> !watched.contains(peer))
                 .forEach(peer -> remove(byWatched, peer, watcher));
+        boolean continues = selection.getUpdates() && kindsOf(selection).equals(kindsOf(watcher.selection));
         watcher.selection = selection;
         watcher.reported.keySet().retainAll(watched);
         add(byOwner, watcher.peer(), watcher);
@@ -143,7 +148,18 @@ public final class Signals {
             remove(watcher);
         }
         return channels.watch(watcher, selection.getChannelsList())
-                .thenAcceptAsync(continued -> catchUp(watcher, continued), executor);
+                .thenComposeAsync(
+                        continued -> catchUp(
+                                watcher,
+                                Watching.newBuilder()
+                                        .addAllContinuedChannels(continued)
+                                        .setContinued(continues)),
+                        executor);
+    }
+
+    /** Returns the part of a selection that lists depend on. */
+    private static List<Boolean> kindsOf(Watch selection) {
+        return List.of(selection.getUpdates(), selection.getOwnActivity(), selection.getThreads());
     }
 
     public void close(Watcher watcher) {
@@ -208,9 +224,10 @@ public final class Signals {
     /** Records an entry's changes for the next sweep. Does not block. */
     public void onApplied(List<Effect> effects) {
         if (!byOwner.isEmpty()) {
+            channels.onApplied(effects);
             for (Effect effect : effects) {
-                changes.add(effect, this::watchesChanges);
-                channels.onApplied(effect);
+                changes.add(effect, recipients::watches);
+                peers.add(effect, this::getsUpdates);
                 if (effect instanceof Effect.ThreadsChanged threads
                         && watchersOfThreads(threads.peer()).findAny().isPresent()) {
                     changes.addThreads(threads.peer(), threads.conversation());
@@ -219,12 +236,21 @@ public final class Signals {
         }
     }
 
-    private boolean watchesChanges(String peer) {
-        return byOwner.containsKey(peer) && watchersOfChanges(peer).findAny().isPresent();
+    private boolean getsUpdates(String peer) {
+        return hasWatcher(peer, watcher -> watcher.selection.getUpdates());
+    }
+
+    private boolean hasWatcher(String peer, Predicate<Watcher> test) {
+        for (Watcher watcher : byOwner.getOrDefault(peer, Set.of())) {
+            if (test.test(watcher)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private Stream<Watcher> watchersOfChanges(String peer) {
-        return byOwner.getOrDefault(peer, Set.of()).stream().filter(watcher -> watcher.selection.getChanges());
+        return byOwner.getOrDefault(peer, Set.of()).stream().filter(Watcher::watchesChanges);
     }
 
     private Stream<Watcher> watchersOfThreads(String peer) {
@@ -257,15 +283,25 @@ public final class Signals {
                 changing.remove(peer);
                 changed.add(peer);
             }
-            boolean complete = changes.publish(reads, byOwner.keySet(), this::watchesChanges, this::offerChange);
-            if (!complete) {
+            peers.takeBlockers().stream()
+                    .flatMap(this::watchersOfUpdates)
+                    .filter(watcher -> watcher.readsSettings)
+                    .forEach(this::reportBlocks);
+            peers.publish(
+                    reads,
+                    () -> byOwner.keySet().stream().filter(this::getsUpdates).toList(),
+                    this::offerUpdate);
+            if (!changes.publish(reads, recipients)) {
                 byOwner.keySet().stream()
                         .flatMap(peer -> Stream.concat(watchersOfChanges(peer), watchersOfThreads(peer)))
                         .forEach(this::markBehind);
             }
             for (Watcher watcher : List.copyOf(behind)) {
                 if (watcher.isWritable() && behind.remove(watcher)) {
-                    catchUp(watcher, List.of());
+                    var _ = catchUp(watcher, Watching.newBuilder()).exceptionally(_ -> {
+                        markBehind(watcher);
+                        return null;
+                    });
                 }
             }
         } finally {
@@ -273,13 +309,47 @@ public final class Signals {
         }
     }
 
-    /** A session that gets a channel's messages needs no signal about them. */
-    private void offerChange(String peer, SharedFrame frame) {
-        ChangedConversation changed = frame.frame().getSignal().getChanged();
-        (frame.frame().getSignal().hasThreadsChanged() ? watchersOfThreads(peer) : watchersOfChanges(peer))
-                .filter(watcher ->
-                        changed.getLastSequence() == 0 || !watcher.channels.contains(changed.getConversation()))
-                .forEach(watcher -> offer(watcher, frame));
+    private Stream<Watcher> watchersOfUpdates(String peer) {
+        return byOwner.getOrDefault(peer, Set.of()).stream().filter(watcher -> watcher.selection.getUpdates());
+    }
+
+    private void offerUpdate(String peer, SharedFrame frame) {
+        watchersOfUpdates(peer).forEach(watcher -> offer(watcher, frame));
+    }
+
+    private final class ChangeRecipients implements ChangeSignals.Recipients {
+        @Override
+        public Set<String> online() {
+            return byOwner.keySet();
+        }
+
+        @Override
+        public boolean watches(String peer) {
+            return hasWatcher(peer, Watcher::watchesChanges);
+        }
+
+        @Override
+        public boolean mustRead(String peer, String conversation) {
+            return hasWatcher(peer, watcher -> watcher.watchesChanges() && !watcher.isToldOf(conversation));
+        }
+
+        @Override
+        public void send(String peer, SharedFrame frame, boolean isPersonal) {
+            Signal signal = frame.frame().getSignal();
+            (signal.hasThreadsChanged() ? watchersOfThreads(peer) : watchersOfChanges(peer))
+                    .filter(watcher -> !isPushed(watcher, signal.getChanged(), isPersonal))
+                    .forEach(watcher -> offer(watcher, frame));
+        }
+
+        /** A push does not tell whose message a reply answers, so a lister gets the signals for its own mentions. */
+        private static boolean isPushed(Watcher watcher, ChangedConversation changed, boolean isPersonal) {
+            String conversation = changed.getConversation();
+            if (isPersonal && watcher.isLister) {
+                return false;
+            }
+            return watcher.isToldOf(conversation)
+                    || (changed.getLastSequence() != 0 && watcher.channels.contains(conversation));
+        }
     }
 
     private boolean offer(Watcher watcher, Signal signal) {
@@ -301,14 +371,25 @@ public final class Signals {
         }
     }
 
-    private void catchUp(Watcher watcher, List<String> continuedChannels) {
+    private CompletableFuture<Void> catchUp(Watcher watcher, Watching.Builder watching) {
+        String self = watcher.peer();
         watcher.selection.getPresenceOfList().forEach(peer -> report(watcher, peer));
         channels.catchUp(watcher);
-        offer(
-                watcher,
-                Signal.newBuilder()
-                        .setWatching(Watching.newBuilder().addAllContinuedChannels(continuedChannels))
-                        .build());
+        if (watcher.selection.getUpdates() && watcher.readsSettings && !watching.getContinued()) {
+            reportBlocks(watcher);
+            watching.setInvited(!reads.read(view -> view.invitationsOf(self, isolated, "", 1))
+                    .isEmpty());
+        }
+        return channels.sendPositions(watcher)
+                .thenRun(() ->
+                        offer(watcher, Signal.newBuilder().setWatching(watching).build()));
+    }
+
+    /** The lock keeps an older list from following a newer one. */
+    private void reportBlocks(Watcher watcher) {
+        synchronized (watcher) {
+            offer(watcher, reads.<Signal>read(view -> PeerSignals.blocks(view, watcher.peer())));
+        }
     }
 
     /** Sends a peer's presence if it has changed. The lock keeps a watcher's reports in order, and no event loop acquires it. */

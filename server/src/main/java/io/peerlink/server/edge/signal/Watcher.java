@@ -23,20 +23,30 @@ public final class Watcher {
     private final BooleanSupplier writable;
     private final Consumer<SharedFrame> stream;
 
+    /** Whether the session may read its peer's blocks and invitations. */
+    final boolean readsSettings;
+
     /** The last presence written for each watched peer, so that a hidden peer's changes do not show as repeats. */
     final Map<String, Presence> reported = new ConcurrentHashMap<>();
 
     /** The channels whose messages it gets. Only {@link ChannelWatches} changes it. */
     final Set<String> channels = ConcurrentHashMap.newKeySet();
 
+    /** For a lister: the channels of its peer. Only {@link ChannelWatches} changes it. */
+    final Set<String> listed = ConcurrentHashMap.newKeySet();
+
     /** The channels whose {@code watch_ended} was dropped. */
     final Set<String> unreportedEnds = ConcurrentHashMap.newKeySet();
 
     volatile Watch selection = Watch.getDefaultInstance();
+    /** Whether {@code Watch.updates} is in force for channels. */
+    volatile boolean isLister;
+
     volatile boolean closed;
 
-    public Watcher(String peer, BooleanSupplier writable, Consumer<SharedFrame> stream) {
+    public Watcher(String peer, boolean readsSettings, BooleanSupplier writable, Consumer<SharedFrame> stream) {
         this.peer = peer;
+        this.readsSettings = readsSettings;
         this.writable = writable;
         this.stream = stream;
     }
@@ -49,10 +59,26 @@ public final class Watcher {
         return peer;
     }
 
+    boolean watchesChanges() {
+        return selection.getChanges() || selection.getUpdates();
+    }
+
+    /** Returns true if the pushes replace {@code Signal.changed} for this conversation. */
+    boolean isToldOf(String conversation) {
+        return !selection.getChanges() && listed.contains(conversation);
+    }
+
+    boolean follows(String channel) {
+        return channels.contains(channel) || listed.contains(channel);
+    }
+
+    boolean followsChannels() {
+        return isLister || !channels.isEmpty();
+    }
+
     /** Returns false if the signal was dropped. */
     boolean offer(SharedFrame signal) {
         if (!writable.getAsBoolean()) {
-
             return false;
         }
         Watch wanted = selection;

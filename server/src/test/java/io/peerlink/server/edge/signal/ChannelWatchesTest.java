@@ -56,7 +56,7 @@ final class ChannelWatchesTest {
         private boolean writable = true;
 
         private Session(String peer, String... channels) {
-            watcher = new Watcher(peer, () -> writable, frames::add);
+            watcher = new Watcher(peer, true, () -> writable, frames::add);
             watch(channels);
         }
 

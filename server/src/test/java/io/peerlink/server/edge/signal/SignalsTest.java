@@ -34,7 +34,7 @@ final class SignalsTest {
     private final StateMachine machine;
     private final Signals signals;
     private final List<String> received = new ArrayList<>();
-    private final Watcher ben = new Watcher("ben", () -> this.writable, shared -> {
+    private final Watcher ben = new Watcher("ben", true, () -> this.writable, shared -> {
         Signal signal = shared.frame().getSignal();
         received.add(
                 signal.hasPresence()

@@ -2,6 +2,7 @@ package io.peerlink.statemachine.apply.peer;
 
 import io.peerlink.log.v1.SetBlocked;
 import io.peerlink.state.v1.PeerRecord;
+import io.peerlink.statemachine.Effect;
 import io.peerlink.statemachine.Formats;
 import io.peerlink.statemachine.Outcome.RequestResult;
 import io.peerlink.statemachine.Rejection;
@@ -47,6 +48,9 @@ public final class SetBlockedApplier {
                 }
                 state.peers().uninvite(peer, group);
             }
+        }
+        if (request.getBlocked() != state.peers().isBlocked(peer, other)) {
+            state.report(new Effect.BlockChanged(peer, other));
         }
         state.peers().setBlocked(peer, other, request.getBlocked());
         return new RequestResult.Done(other, state.clockMs());

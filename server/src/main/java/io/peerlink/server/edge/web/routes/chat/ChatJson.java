@@ -93,7 +93,8 @@ final class ChatJson {
             case THREADS_CHANGED ->
                 List.of(Json.object("conversation", signal.getThreadsChanged().getConversation()));
             case WATCHING -> List.of(Json.object());
-            case CANCELLED_JOB, KIND_NOT_SET -> List.of();
+            // An event stream cannot select these.
+            case CANCELLED_JOB, UPDATED, RENAMED, BLOCKS, COUNTS_CHANGED, KIND_NOT_SET -> List.of();
         };
         return events.stream()
                 .map(event -> Json.merge(Json.object("type", Json.lowerCase(signal.getKindCase())), event))
