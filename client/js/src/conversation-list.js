@@ -209,14 +209,14 @@ export class ConversationList {
   }
 
   /** @param {import("./live/events.js").ReadMark} mark */
-  #addReadMark({ conversation, sequence, state }) {
+  #addReadMark(mark) {
+    const { conversation, sequence, state } = mark;
     const row = this.#rows.get(conversation);
     if (row && sequence <= row.readUpTo) return;
     if (row?.item.channel) {
-      // The routers lower no mark in a channel.
-      const count = row.count.after(sequence);
-      if (count) this.#update({ ...row, count, readUpTo: state === "requested" ? row.readUpTo : sequence });
-      else if (state !== "requested") this.#reread(conversation);
+      this.#markChannel(mark);
+      // The response to a current read may lack the mark.
+      this.#live.reads.between(mark, () => this.#markChannel(mark) || state === "requested" || this.#reread(conversation));
       return;
     }
     const last = row?.item.lastMessage?.sequence ?? 0;
@@ -224,10 +224,27 @@ export class ConversationList {
     if (state === "committed" || (state === "exact" && sequence !== last)) this.#reread(conversation);
   }
 
+  /**
+   * The routers lower no mark in a channel. Returns false if only they can count what remains.
+   * @param {import("./live/events.js").ReadMark} mark
+   */
+  #markChannel({ conversation, sequence, state }) {
+    const row = this.#rows.get(conversation);
+    if (!row || sequence <= row.readUpTo) return true;
+    const count = row.count.after(sequence);
+    if (count) this.#show({ ...row, count, readUpTo: state === "requested" ? row.readUpTo : sequence });
+    return count !== undefined;
+  }
+
   /** @param {Row} row */
   #update(row) {
-    this.#rows.set(row.item.key, { ...row, item: { ...row.item, ...row.count.counts } });
     this.#overtaken.add(row.item.key);
+    this.#show(row);
+  }
+
+  /** @param {Row} row */
+  #show(row) {
+    this.#rows.set(row.item.key, { ...row, item: { ...row.item, ...row.count.counts } });
     this.#live.observed.changed();
   }
 

@@ -273,6 +273,9 @@ export class Timeline {
     if (covered.length === 0 || this.#closed) return;
     // This peer's own message needs a mark only for the sake of earlier ones.
     const shown = covered.filter(({ message }) => canBeUnread(message, this.#host.self)).at(-1) ?? (hasOlder ? covered[0] : undefined);
+    // In a channel, a mark for hidden replies alone would change no count and send no receipt.
+    const isShownRead = !shown || this.#host.readMarks.isSeen(shown.message);
+    if (isShownRead && this.#isApart && this.#reader.isPushed && this.thread === "none") return;
     const sequence = Math.max(shown?.sequence ?? 0, hasNewer || covered.length < entries.length ? 0 : hiddenUpTo);
     if (sequence > 0) this.#host.readMarks.see(entries[0].message.conversation, sequence, this.#isApart ? this.#window.thread : undefined);
   }

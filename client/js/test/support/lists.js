@@ -5,8 +5,9 @@ export const page = (messages, revision = "r1") => Response.json({ messages, mor
 export const problem = (code) => Response.json({ code }, { status: 400, headers: { "Content-Type": "application/problem+json" } });
 
 /** Connects a client whose HTTP requests wait until the test responds. */
-export async function connected(t, options = {}) {
+export async function connected(t, { format, ...options } = {}) {
   const cluster = new FakeCluster();
+  cluster.attached.supported_format = format;
   const calls = [];
   const fetch = async (url, { method, body, signal }) => {
     if (url.pathname === "/v1/me") return Response.json({ name: "alice", scopes: ["receive"] });

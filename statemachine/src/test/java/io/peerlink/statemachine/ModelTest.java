@@ -181,7 +181,9 @@ final class ModelTest {
         return new ApplyResult(
                 result.outcomes(),
                 result.effects().stream()
-                        .filter(effect -> !(effect instanceof Effect.GroupChanged))
+                        .filter(effect -> !(effect instanceof Effect.GroupChanged
+                                || effect instanceof Effect.BlockChanged
+                                || effect instanceof Effect.Trimmed))
                         .toList());
     }
 }

@@ -222,6 +222,20 @@ final class TimelineTest {
     }
 
     @Test
+    void aSecondDepartureRequiresAReload() {
+        send("alice", TEAM, "a");
+        scenario.execute("bob", Commands.leaveGroup(TEAM));
+        Revision first = revision("bob", TEAM);
+        assertThat(changes("bob", TEAM, first)).isPresent();
+
+        scenario.timeMs += 1_000;
+        scenario.execute("bob", Commands.joinGroup(TEAM));
+        scenario.execute("bob", Commands.leaveGroup(TEAM));
+
+        assertThat(changes("bob", TEAM, first)).isEmpty();
+    }
+
+    @Test
     void aPlanFromBeforeTheReactionsStillDeletesThem() {
         List<String> crowd = IntStream.range(0, 230).mapToObj(i -> "fan" + i).toList();
         crowd.forEach(fan -> scenario.peers(fan).execute(fan, Commands.joinGroup(TEAM)));

@@ -30,6 +30,8 @@ final class ChannelPush {
     /** Each name costs a check for each recipient. */
     private static final int NAMES_MAX = 4;
 
+    private static final int LATEST_BYTES = 16 * 1024;
+
     private enum Form {
         POSTED,
         FULL,
@@ -60,9 +62,16 @@ final class ChannelPush {
                 .collect(Collectors.toSet());
     }
 
-    /** Returns the frame that tells a watcher where the channel is. */
-    static SharedFrame position(String channel, Position position) {
-        return frame(step(channel, position, position));
+    /** Returns the frame that tells a watcher where the channel is. It names the last senders, whose messages the watcher may now read. */
+    static SharedFrame position(
+            StateView view, Set<String> isolated, String channel, Position position, String viewer) {
+        long last = position.lastSequence();
+        List<MessagesView> latest = view.channels()
+                .read(channel, Math.max(1, last - NAMES_MAX + 1), last, LATEST_BYTES)
+                .messages();
+        List<PeerName> names = namesIn(view, latest);
+        boolean maySee = withoutNames(view, isolated, names, List.of(viewer)).isEmpty();
+        return frame(step(channel, position, position).addAllNames(maySee ? names : List.of()));
     }
 
     /** Returns the frame for a list that may have missed changes of the channel. */
@@ -72,7 +81,13 @@ final class ChannelPush {
 
     /** Adds display names to the full form, for those of the viewers that could read them all. */
     ChannelPush withNames(StateView view, Set<String> isolated, Collection<String> viewers) {
-        names = Stream.concat(
+        names = namesIn(view, messages);
+        withoutNames = withoutNames(view, isolated, names, viewers);
+        return this;
+    }
+
+    private static List<PeerName> namesIn(StateView view, List<MessagesView> messages) {
+        return Stream.concat(
                         messages.stream().map(MessagesView::sender),
                         messages.stream().flatMap(message -> message.labels().mentions().stream()))
                 .distinct()
@@ -83,9 +98,12 @@ final class ChannelPush {
                         .setDisplayName(profile.displayName())
                         .build())
                 .toList();
-        withoutNames = view.isolation(isolated)
+    }
+
+    private static Set<String> withoutNames(
+            StateView view, Set<String> isolated, List<PeerName> names, Collection<String> viewers) {
+        return view.isolation(isolated)
                 .withoutProfiles(names.stream().map(PeerName::getPeer).toList(), viewers);
-        return this;
     }
 
     /** Returns nothing if the step does not concern the watcher. */

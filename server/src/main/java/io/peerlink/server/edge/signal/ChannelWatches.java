@@ -354,8 +354,10 @@ final class ChannelWatches {
             return CompletableFuture.completedFuture(null);
         }
         return CompletableFuture.runAsync(
-                () -> watcher.channels.forEach(
-                        name -> streams.offer(watcher, ChannelPush.position(name, pushedIn(name)))),
+                () -> watcher.channels.forEach(name -> streams.offer(
+                        watcher,
+                        reads.read(
+                                view -> ChannelPush.position(view, isolated, name, pushedIn(name), watcher.peer())))),
                 serial);
     }
 

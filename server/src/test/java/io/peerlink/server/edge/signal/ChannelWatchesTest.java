@@ -3,53 +3,24 @@ package io.peerlink.server.edge.signal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
-import io.peerlink.log.v1.Batch;
-import io.peerlink.log.v1.Caller;
 import io.peerlink.log.v1.ChangeGroup;
-import io.peerlink.log.v1.Command;
-import io.peerlink.log.v1.CreateGroup;
-import io.peerlink.log.v1.JoinGroup;
-import io.peerlink.log.v1.LeaveGroup;
-import io.peerlink.log.v1.OpenSession;
-import io.peerlink.log.v1.PeerRequest;
-import io.peerlink.log.v1.RegisterPeer;
 import io.peerlink.log.v1.Request;
 import io.peerlink.log.v1.SendMessage;
 import io.peerlink.log.v1.SetBlocked;
 import io.peerlink.protocol.v1.Signal;
 import io.peerlink.protocol.v1.Watch;
 import io.peerlink.server.edge.protocol.SharedFrame;
-import io.peerlink.server.raft.LinearizableReads;
-import io.peerlink.statemachine.Formats;
-import io.peerlink.statemachine.LogPosition;
-import io.peerlink.statemachine.StateView;
-import io.peerlink.statemachine.engine.StateMachine;
 import java.nio.file.Path;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
-import java.util.Queue;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.function.Function;
 import java.util.stream.Collectors;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-final class ChannelWatchesTest {
-    private static final String HALL = "hall";
-
-    private final StateMachine machine;
-    private final Signals signals;
-    private final Queue<Runnable> tasks = new ArrayDeque<>();
-    private CompletableFuture<Void> barrier = CompletableFuture.completedFuture(null);
-    private boolean executorIsFull;
-    private long index;
-
+final class ChannelWatchesTest extends ChannelFixture {
     private final class Session {
         private final List<SharedFrame> frames = new ArrayList<>();
         private final Watcher watcher;
@@ -84,38 +55,7 @@ final class ChannelWatchesTest {
     }
 
     ChannelWatchesTest(@TempDir Path directory) {
-        machine = StateMachine.open(directory, null);
-        LinearizableReads reads = new LinearizableReads() {
-            @Override
-            public CompletableFuture<Void> awaitReadIndex() {
-                return barrier;
-            }
-
-            @Override
-            public <T> T read(Function<StateView, T> query) {
-                return query.apply(machine.view());
-            }
-        };
-        signals = new Signals(reads, this::execute, () -> 0, Set.of());
-        for (String peer : List.of("ann", "ben", "cat")) {
-            ByteString key = ByteString.copyFromUtf8(peer);
-            apply(Command.newBuilder()
-                    .setRegisterPeer(RegisterPeer.newBuilder().setName(peer).setPublicKey(key))
-                    .build());
-            apply(Command.newBuilder()
-                    .setOpenSession(OpenSession.newBuilder().setPeer(peer).setPublicKey(key))
-                    .build());
-        }
-        request(
-                "ann",
-                Request.newBuilder()
-                        .setCreateGroup(CreateGroup.newBuilder().setGroup(HALL).setChannel(true)));
-        join("ben");
-    }
-
-    @AfterEach
-    void close() {
-        machine.close();
+        super(directory);
     }
 
     @Test
@@ -321,55 +261,5 @@ final class ChannelWatchesTest {
                         + signal.getPosted().getMessagesList().stream()
                                 .map(message -> " " + message.getFirstSequence() + message.getMentionsList())
                                 .collect(Collectors.joining());
-    }
-
-    private void execute(Runnable task) {
-        if (executorIsFull) {
-            throw new RejectedExecutionException();
-        }
-        tasks.add(task);
-    }
-
-    private void runTasks() {
-        while (!tasks.isEmpty()) {
-            tasks.remove().run();
-        }
-    }
-
-    private void sweep() {
-        signals.sweep();
-        runTasks();
-    }
-
-    private void post(String... mentions) {
-        request(
-                "ann",
-                Request.newBuilder()
-                        .setSendMessage(SendMessage.newBuilder().setTo(HALL).addAllMentions(List.of(mentions))));
-    }
-
-    private void join(String peer) {
-        request(peer, Request.newBuilder().setJoinGroup(JoinGroup.newBuilder().setGroup(HALL)));
-    }
-
-    private void leave(String peer) {
-        request(peer, Request.newBuilder().setLeaveGroup(LeaveGroup.newBuilder().setGroup(HALL)));
-    }
-
-    private void request(String peer, Request.Builder request) {
-        apply(Command.newBuilder()
-                .setPeerRequest(PeerRequest.newBuilder()
-                        .setCaller(Caller.newBuilder().setPeer(peer).setIncarnation(1))
-                        .setRequest(request))
-                .build());
-    }
-
-    private void apply(Command command) {
-        Batch batch = Batch.newBuilder()
-                .setFormat(Formats.NEWEST)
-                .setTimeMs(1_000)
-                .addCommands(command)
-                .build();
-        signals.onApplied(machine.apply(new LogPosition(1, ++index), batch).effects());
     }
 }
