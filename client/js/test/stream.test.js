@@ -149,9 +149,13 @@ test("of two attempts that start at once, one stops the other", async (t) => {
   const message = new Message();
   const [chunks, wake] = paused(["", "first"], []);
   const first = message.stream(chunks);
-  void message.stream(slowly(["", "second"], 10));
+  const [laterChunks, wakeSecond] = paused([""], ["second"]);
+  void message.stream(laterChunks);
   clock.mock.restore();
 
+  // Both edits have the same version, and the one that arrives later takes over.
+  await eventually(() => message.stored === "open first");
+  wakeSecond();
   await eventually(() => message.stored === "done second");
   wake();
 
