@@ -2,7 +2,7 @@ import { LiveList } from "./live/list.js";
 import { UnreadCount } from "./live/unread-count.js";
 import { parseId } from "./messages.js";
 import { isApart, maxBodyOf, positive } from "./options.js";
-import { previewOf } from "./preview.js";
+import { previewOf, pushedPreviewOf } from "./preview.js";
 import { reportUnknown } from "./unknown-options.js";
 import { canBeUnread, firstUnreadOf } from "./unread.js";
 
@@ -174,7 +174,7 @@ export class ConversationList {
       this.#reread(conversation);
       return;
     }
-    const lastMessage = previewOf(json);
+    const lastMessage = pushedPreviewOf(json, this.#bodies.max_body);
     // A reply to this peer's message is a mention too. The signal for that causes a read.
     const isMention = json.mentions?.includes(this.#host.self) ?? false;
     const count = this.#counts(json) && sequence > row.readUpTo ? row.count.with({ sequence, isMention }) : row.count;
@@ -189,7 +189,8 @@ export class ConversationList {
     const count = json.retracted && this.#counts(json) ? row.count.without(sequence) : row.count;
     const isLast = sequence === row.item.lastMessage?.sequence;
     if (!count) this.#reread(conversation);
-    else if (isLast || count !== row.count) this.#update({ ...row, count, item: isLast ? { ...row.item, lastMessage: previewOf(json) } : row.item });
+    else if (isLast) this.#update({ ...row, count, item: { ...row.item, lastMessage: pushedPreviewOf(json, this.#bodies.max_body) } });
+    else if (count !== row.count) this.#update({ ...row, count });
   }
 
   /** @param {StoredMessage} json */

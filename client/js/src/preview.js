@@ -10,6 +10,8 @@ import { fromJson } from "./messages.js";
  */
 
 const PREVIEW_CHARACTERS_MAX = 200;
+/** The content types whose bodies the routers never omit. */
+const TEXT_TYPE = /^ *(text\/.*|application\/([^;]*\+)?json *(;.*)?)?$/i;
 
 /**
  * @param {StoredMessage} json
@@ -23,6 +25,16 @@ export function previewOf(json) {
   const binary = isCut ? start.includes("\uFFFD") : omittedBytes !== undefined || (text.includes("\uFFFD") && !isUtf8(body));
   const { retracted = false, withheld } = json;
   return { id, sequence, sender, sentAt, contentType, text: start, bytes: omittedBytes ?? body.length, binary, retracted, ...(withheld && { withheld }) };
+}
+
+/**
+ * Returns the preview that a read with this limit would give. A push or an inbox can carry a body that the read omits.
+ * @param {StoredMessage} json
+ * @param {number} [maxBody]
+ */
+export function pushedPreviewOf(json, maxBody = Infinity) {
+  const preview = previewOf(json);
+  return preview.bytes > maxBody && !TEXT_TYPE.test(preview.contentType) ? { ...preview, text: "", binary: true } : preview;
 }
 
 /** @param {Uint8Array} body */

@@ -1,6 +1,6 @@
 import { LiveList } from "./live/list.js";
 import { positive } from "./options.js";
-import { previewOf } from "./preview.js";
+import { previewOf, pushedPreviewOf } from "./preview.js";
 import { reportUnknown } from "./unknown-options.js";
 
 /**
@@ -63,6 +63,8 @@ export class ThreadList {
       events: {
         maxBody: 0,
         threadsChanged: () => this.#live.reads.catchUpSoon(),
+        // A peer that rejoins a room at once still follows its threads there.
+        groupChanged: () => this.#live.reads.catchUpSoon(),
         changed,
         retracted: changed,
         updated: (update) => this.#live.reads.between(update, () => this.#isOutdatedBy(update) && this.#live.reads.catchUpSoon()),
@@ -173,6 +175,6 @@ export class ThreadList {
  */
 function differs(shown, json) {
   if (shown?.id !== json.id) return false;
-  const { text, bytes, retracted, contentType } = previewOf(json);
+  const { text, bytes, retracted, contentType } = pushedPreviewOf(json, 0);
   return text !== shown.text || bytes !== shown.bytes || retracted !== shown.retracted || contentType !== shown.contentType;
 }

@@ -18,6 +18,7 @@ import { toUpdate } from "./update.js";
  * @property {(peer: string, displayName: string | undefined) => void} [renamed]
  * @property {() => void} [countsChanged] any unread count may have changed
  * @property {(conversation: string) => void} [changed] its messages or its group may have changed
+ * @property {(conversation: string) => void} [groupChanged] in place of `changed`: its settings or this peer's membership have changed
  * @property {(conversation: string) => void} [retracted]
  * @property {() => void} [unwatched] the conversation is a channel, and has new messages that the router did not push
  * @property {() => void} [watchEnded] the router no longer pushes the channel's messages
@@ -117,7 +118,7 @@ export class LiveEvents {
     if (group && !group.others_only) {
       // The membership may have ended.
       this.#pushed.delete(group.conversation);
-      this.#to(group, (observer) => observer.changed?.(group.conversation));
+      this.#to(group, (observer) => (observer.groupChanged ?? observer.changed)?.(group.conversation));
     }
     if (mute) this.#to(mute, (observer) => observer.muteChanged?.(mute.conversation));
     if (threads) this.#to(threads, (observer) => observer.threadsChanged?.());
