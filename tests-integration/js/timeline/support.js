@@ -1,4 +1,4 @@
-// TimelineIT passes the routers' URLs. They keep messages for 2 seconds, unless a group has its own retention.
+// The Java test passes the routers' URLs. Those of TimelineIT keep messages for 2 seconds, unless a group has its own retention.
 import { randomBytes } from "node:crypto";
 import { setTimeout as sleep } from "node:timers/promises";
 import { connect, HttpApi } from "../../../client/js/src/index.js";
