@@ -31,6 +31,8 @@ import { reportUnknown } from "./unknown-options.js";
 /** @import { Scheduled, ScheduleOptions } from "./schedules.js" */
 /** @import { Handler, SubscribeOptions } from "./subscription.js" */
 
+const SHORT_OUTAGE_MS = 60_000;
+
 /**
  * Attaches to a cluster as the peer that the token belongs to.
  * @param {Options} options
@@ -67,6 +69,7 @@ export class PeerLinkClient {
   #workers = new Set();
   /** @type {Subscription | undefined} */
   #subscription;
+  #connectedUntil = 0;
   /** @type {Set<(message: Message) => unknown>} */
   #messageListeners = new Set();
   /** @type {Set<(receipt: Receipt) => void>} */
@@ -443,7 +446,7 @@ export class PeerLinkClient {
       sendBatch: this.#sendBatch.bind(this),
       watchChannel: (name) => this.#signals.watchChannel(name),
       getsUpdates: () => this.#signals.getsUpdates,
-      isTold: () => this.#signals.getsUpdates && this.#subscription?.stopped === false,
+      isTold: () => this.#isTold(),
       requireOpen: this.#requireOpen.bind(this),
       timeoutMs: limitsOf(this.#options).requestTimeoutMs,
       stalled: (error) => {
@@ -452,6 +455,12 @@ export class PeerLinkClient {
       report: this.#report.bind(this),
       notify: this.#notify.bind(this),
     };
+  }
+
+  /** Returns true if events report every change. In a short outage they still do, because the lists catch up after it. */
+  #isTold() {
+    const isShortOutage = this.#state === "reconnecting" && Date.now() - this.#connectedUntil < SHORT_OUTAGE_MS;
+    return (this.#signals.getsUpdates || isShortOutage) && this.#subscription?.stopped === false;
   }
 
   /**
@@ -589,6 +598,7 @@ export class PeerLinkClient {
 
   /** @param {State} state */
   #setState(state) {
+    if (this.#state === "connected") this.#connectedUntil = Date.now();
     this.#state = state;
     this.#onAttachEnded?.(false);
     if (this.#options.onState) this.#notify(this.#options.onState, state);

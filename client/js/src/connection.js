@@ -29,6 +29,7 @@ const DETACH = { detach: { forget_incarnation: true } };
 const FRAME_CHARACTERS_MAX = 64 << 20;
 /** After this many rounds over all URLs without an open WebSocket, the client checks whether HTTP works. */
 const ROUNDS_BEFORE_DIAGNOSIS = 3;
+const PROBE_INTERVAL_MS = 30_000;
 
 /** Keeps one incarnation attached to some router, over a succession of WebSockets. */
 export class Connection {
@@ -70,7 +71,7 @@ export class Connection {
   /** @type {(() => void) | undefined} present while the connection tries to stay attached */
   #unwatchPage;
   /** Consecutive WebSockets that failed to open, and what is known about the cause. */
-  #unopened = { count: 0, httpWorks: false, reported: false };
+  #unopened = { count: 0, httpWorks: false, probeAt: 0, reported: false };
   #incarnation = "0";
   #epoch = 0;
   #term = 0;
@@ -106,7 +107,7 @@ export class Connection {
     const ended = unavailable(`the connection to ${url} ended`);
     socket.onerror = socket.onclose = ifCurrent(() => this.#onUnopened(ended));
     socket.onopen = ifCurrent(() => {
-      this.#unopened = { count: 0, httpWorks: false, reported: false };
+      this.#unopened = { count: 0, httpWorks: false, probeAt: 0, reported: false };
       socket.onerror = socket.onclose = ifCurrent(() => this.#onLost(ended));
       void this.#greet(socket);
     });
@@ -198,6 +199,9 @@ export class Connection {
       unopened.reported = true;
       this.#listener.warning(cause);
     }
+    // A router that is starting has enough to do.
+    if (!unopened.httpWorks && Date.now() < unopened.probeAt) return;
+    unopened.probeAt = Date.now() + PROBE_INTERVAL_MS;
     http.request("GET", "/v1/info", { timeoutMs: limits.attachTimeoutMs, signal: this.#ended.signal }).then(
       () => (unopened.httpWorks = true),
       () => (unopened.httpWorks = false),
