@@ -90,7 +90,7 @@ final class ChatSignals {
             case THREADS_CHANGED ->
                 call(() -> target.onThreadsChanged(signal.getThreadsChanged().getConversation()));
             case WATCHING -> call(target::onCatchUp);
-            case CANCELLED_JOB, POSTED, WATCH_ENDED, KIND_NOT_SET -> {}
+            case CANCELLED_JOB, POSTED, WATCH_ENDED, UPDATED, RENAMED, BLOCKS, COUNTS_CHANGED, KIND_NOT_SET -> {}
         }
     }
 

@@ -76,7 +76,7 @@ final class PeerSignals {
                     .forEach(partner -> sendToPartner(reads, change.peer(), partner, send));
         }
         int checks = 0;
-        for (Effect.Renamed change : renamed) {
+        for (Effect.Renamed change : List.copyOf(renamed)) {
             List<String> viewers = listeners.get();
             renamed.remove(change);
             sendName(reads, change, viewers, send);
