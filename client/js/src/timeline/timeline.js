@@ -66,6 +66,7 @@ export class Timeline {
   #window;
   #isApart;
   #reader;
+  /** @type {Reads} */
   #reads;
   #writer;
   #sends;
