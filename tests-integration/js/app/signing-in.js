@@ -32,7 +32,11 @@ test("a newcomer chooses a name, joins a channel, and changes the name", async (
   await row.getByRole("button", { name: /^Join/ }).click();
   await composer(phone).waitFor();
 
-  await phone.getByRole("link", { name: "Back to the list" }).click();
+  // The room returns to the list of channels that has led to it.
+  const back = phone.getByRole("link", { name: "Back to the list" });
+  await back.click();
+  await row.waitFor();
+  await back.click();
   await phone.getByRole("button", { name: /Settings/ }).click();
   await phone.getByLabel("Your name").fill(unique("Dev Shah"));
   await click(phone, "Save");
