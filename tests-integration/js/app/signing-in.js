@@ -35,7 +35,7 @@ test("a newcomer chooses a name, joins a channel, and changes the name", async (
   // The room returns to the list of channels that has led to it.
   const back = phone.getByRole("link", { name: "Back to the list" });
   await back.click();
-  await row.waitFor();
+  await phone.locator(".list-pane:not([inert])").waitFor();
   await back.click();
   await phone.getByRole("button", { name: /Settings/ }).click();
   await phone.getByLabel("Your name").fill(unique("Dev Shah"));
