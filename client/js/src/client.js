@@ -446,7 +446,7 @@ export class PeerLinkClient {
       sendBatch: this.#sendBatch.bind(this),
       watchChannel: (name) => this.#signals.watchChannel(name),
       getsUpdates: () => this.#signals.getsUpdates,
-      isTold: () => this.#isTold(),
+      isFullySignalled: () => this.#isFullySignalled(),
       requireOpen: this.#requireOpen.bind(this),
       timeoutMs: limitsOf(this.#options).requestTimeoutMs,
       stalled: (error) => {
@@ -458,7 +458,7 @@ export class PeerLinkClient {
   }
 
   /** Returns true if events report every change. In a short outage they still do, because the lists catch up after it. */
-  #isTold() {
+  #isFullySignalled() {
     const isShortOutage = this.#state === "reconnecting" && Date.now() - this.#connectedUntil < SHORT_OUTAGE_MS;
     return (this.#signals.getsUpdates || isShortOutage) && this.#subscription?.stopped === false;
   }

@@ -67,7 +67,7 @@ export class ConversationList {
   #overtaken = new Set();
 
   /**
-   * @param {{self: string, http: import("./http.js").HttpApi, live: import("./live/events.js").LiveEvents, isTold: () => boolean,
+   * @param {{self: string, http: import("./http.js").HttpApi, live: import("./live/events.js").LiveEvents, isFullySignalled: () => boolean,
    *     notify: import("./live/observed.js").Notify}} host
    * @param {ConversationListOptions} options
    */

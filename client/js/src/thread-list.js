@@ -45,7 +45,7 @@ export class ThreadList {
 
   /**
    * @param {{self: string, http: import("./http.js").HttpApi, live: import("./live/events.js").LiveEvents, watchThreads: () => void,
-   *     isTold: () => boolean, notify: import("./live/observed.js").Notify}} host
+   *     isFullySignalled: () => boolean, notify: import("./live/observed.js").Notify}} host
    * @param {ThreadListOptions} options
    */
   constructor(host, { pageSize = 25, refreshMs, ...unknown }) {

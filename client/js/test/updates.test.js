@@ -125,3 +125,17 @@ test("an idle list reads once an hour, or once a minute without a subscription",
   client.subscribeToReceipts();
   assert.deepEqual([readsIn(59), readsIn(1)], [0, 1]);
 });
+
+test("a timeline reads once a minute after its watch has ended, because a former member gets no signal", async (t) => {
+  t.mock.timers.enable({ apis: ["setInterval", "Date"] });
+  const { client, timeline, signal } = await openTimeline(t);
+  const refresh = t.mock.method(timeline, "refresh", async () => {});
+  client.subscribeToReceipts();
+  t.mock.timers.tick(60_000);
+  assert.equal(refresh.mock.callCount(), 0);
+
+  signal({ watch_ended: { conversation: "hall" } });
+  t.mock.timers.tick(60_000);
+
+  assert.equal(refresh.mock.callCount(), 1);
+});

@@ -12,14 +12,14 @@ export class LiveList {
   #unfollow;
 
   /**
-   * @param {{live: import("./events.js").LiveEvents, isTold: () => boolean, notify: import("./observed.js").Notify}} host
+   * @param {{live: import("./events.js").LiveEvents, isFullySignalled: () => boolean, notify: import("./observed.js").Notify}} host
    * @param {{loaded: boolean, hasMore: boolean, refresh: () => Promise<void>}} list
    * @param {{refreshMs: number | undefined, items: () => T[], catchUp: () => Promise<void>, isOutdated?: () => boolean,
    *     events: Omit<import("./events.js").Observer, "follows" | "missed" | "close">}} source
    */
   constructor(host, list, { refreshMs, items, catchUp, isOutdated, events }) {
     const refresh = () => void list.refresh();
-    this.reads = new Reads({ catchUp, ended: () => this.observed.changed(), refresh, refreshMs, isTold: () => host.isTold() && !isOutdated?.() });
+    this.reads = new Reads({ catchUp, ended: () => this.observed.changed(), refresh, refreshMs, isFullySignalled: () => host.isFullySignalled() && !isOutdated?.() });
     this.observed = new Observed({ items, status: () => [list.loaded, list.hasMore, this.reads.error?.code], notify: host.notify });
     this.#unfollow = host.live.add({
       ...events,

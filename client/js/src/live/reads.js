@@ -7,8 +7,8 @@ const GATHER_MS = 100;
 const RETRY_MIN_MS = 500;
 const RETRY_MAX_MS = 10_000;
 const REFRESH_MS = 60_000;
-/** A list that the routers tell of every change reads only as a precaution. */
-const TOLD_REFRESH_MS = 60 * 60_000;
+/** If signals report every change, a list reads only as a precaution. */
+const SIGNALLED_REFRESH_MS = 60 * 60_000;
 const WAITING_CHARACTERS_MAX = 1 << 20;
 
 /**
@@ -17,7 +17,7 @@ const WAITING_CHARACTERS_MAX = 1 << 20;
  * @property {() => void} ended is called after each read
  * @property {() => unknown} refresh reads everything again
  * @property {number | undefined} refreshMs the application's option
- * @property {() => boolean} isTold whether an event reports every change
+ * @property {() => boolean} isFullySignalled whether an event reports every change
  */
 
 /**
@@ -47,7 +47,7 @@ export class Reads {
     const { refreshMs } = list;
     let refreshedAt = Date.now();
     const tick = () => {
-      if (refreshMs === undefined && !this.error && list.isTold() && Date.now() - refreshedAt < TOLD_REFRESH_MS) return;
+      if (refreshMs === undefined && !this.error && list.isFullySignalled() && Date.now() - refreshedAt < SIGNALLED_REFRESH_MS) return;
       refreshedAt = Date.now();
       list.refresh();
     };

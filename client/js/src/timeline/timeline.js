@@ -50,7 +50,7 @@ import { Writer } from "./writer.js";
  *     of the first messages
  * @property {(name: string) => (() => void) | undefined} watchChannel returns its undo, unless the client watches too many channels
  * @property {() => boolean} getsUpdates whether the router pushes the changes of channels
- * @property {() => boolean} isTold whether an event reports every change
+ * @property {() => boolean} isFullySignalled whether an event reports every change
  * @property {() => void} requireOpen throws once the client has begun to close
  * @property {number} timeoutMs
  * @property {(error: PeerLinkError) => void} stalled
@@ -83,8 +83,8 @@ export class Timeline {
   #wantsNewest = false;
   /** The states may be outdated from this sequence on. */
   #statesFrom = 0;
-  /** @type {"unknown" | "asked" | "no room"} whether the timeline has asked the router to push a channel's changes */
-  #watchState = "unknown";
+  /** Whether the timeline has asked the router to push its changes. */
+  #hasAskedToWatch = false;
   /** How many pending sends and changes the last saved state lacks. */
   #omitted = 0;
   #closed = false;
@@ -132,7 +132,8 @@ export class Timeline {
       ended: () => this.#afterRead(),
       refresh: () => this.refresh(),
       refreshMs,
-      isTold: () => host.isTold() && this.#watchState !== "no room" && this.unfinished.length === 0,
+      // A former member gets no signal. Only the watch of a channel proves the membership.
+      isFullySignalled: () => host.isFullySignalled() && (this.#unwatch !== undefined || this.#isDirect) && this.unfinished.length === 0,
     });
     this.#unfollow = this.#follow(Boolean(typing));
     this.#sends.resume();
@@ -369,6 +370,10 @@ export class Timeline {
     for (const part of [this.#observed, this.#reads, this.#writer, this.#typing, this.#streams]) part.close();
   }
 
+  get #isDirect() {
+    return this.#window.entries.some(({ json }) => json.id.includes("~"));
+  }
+
   get #owner() {
     return `${this.#host.self} ${this.name}${this.thread === undefined ? "" : ` ${this.thread}`}`;
   }
@@ -428,7 +433,7 @@ export class Timeline {
   #watch() {
     if (this.#closed) return;
     this.#unwatch ??= this.#host.watchChannel(this.name);
-    this.#watchState = this.#unwatch ? "asked" : "no room";
+    this.#hasAskedToWatch = true;
   }
 
   /** @param {import("../live/update.js").Update} update */
@@ -510,8 +515,7 @@ export class Timeline {
     if (this.error) this.#statesFrom = 0;
     else void this.#own.check();
     // The router refuses the watch of a group that is no channel.
-    const isDirect = this.#window.entries.some(({ json }) => json.id.includes("~"));
-    if (this.#watchState === "unknown" && !this.error && !isDirect && this.#host.getsUpdates()) this.#watch();
+    if (!this.#hasAskedToWatch && !this.error && !this.#isDirect && this.#host.getsUpdates()) this.#watch();
     this.#observed.changed();
   }
 

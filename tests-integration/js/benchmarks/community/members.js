@@ -1,4 +1,4 @@
-// Who is in which channel, and what each member looks at.
+// The channel memberships, and the open channel of each member.
 
 /** @import { Load, Member } from "./types.js" */
 

@@ -44,7 +44,7 @@ function assertStartOf(list, shown, read) {
   assert.deepEqual(shown, list.hasMore ? read.slice(0, Math.max(1, shown.length)) : read);
 }
 
-/** Of the rooms in `except`, it compares only the place in the list. */
+/** For the rooms in `except`, it compares only the position in the list. */
 export async function assertConversationsCurrent(http, list, { threads, maxBody }, except) {
   const { conversations } = await http.conversations({ limit: ALL, threads, max_body: maxBody });
   const shown = list.items.map((item) => ({

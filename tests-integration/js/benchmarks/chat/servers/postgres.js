@@ -30,15 +30,9 @@ export function findPostgres(chosen) {
  * @param {import("./processes.js").Processes} processes
  */
 export async function startPostgres(bin, schema, site, processes) {
-  const home = join(site.directory, "db");
-  const passwordFile = join(home, "password");
-  mkdirSync(home, { mode: 0o700 });
-  writeFileSync(passwordFile, site.secret);
-  // PostgreSQL refuses to run as root.
-  const isRoot = process.getuid?.() === 0;
-  if (isRoot) for (const path of [home, passwordFile]) chownSync(path, NOBODY, NOBODY);
+  const { home, passwordFile, account } = createHome(site);
   const env = { PATH: process.env.PATH, PGPASSWORD: site.secret };
-  const owner = { env, cwd: home, ...(isRoot && { uid: NOBODY, gid: NOBODY }) };
+  const owner = { env, cwd: home, ...account };
   const address = (/** @type {number} */ node) => ["-h", "127.0.0.1", "-p", String(port(site, "database", node))];
   const primary = [...address(1), "-U", "ejabberd"];
 
@@ -57,4 +51,19 @@ export async function startPostgres(bin, schema, site, processes) {
   }
   await execute(join(bin, "psql"), [...primary, "--no-psqlrc", "--single-transaction", "-v", "ON_ERROR_STOP=1", "-d", "postgres", "-f", schema], { env });
   return { version: await execute(join(bin, "postgres"), ["--version"]), pids };
+}
+
+/**
+ * Creates the servers' directory and password file. `account` has the options for running a program as their owner.
+ * @param {Site} site
+ */
+export function createHome(site) {
+  const home = join(site.directory, "db");
+  const passwordFile = join(home, "password");
+  mkdirSync(home, { mode: 0o700 });
+  writeFileSync(passwordFile, site.secret);
+  // PostgreSQL refuses to run as root.
+  const isRoot = process.getuid?.() === 0;
+  if (isRoot) for (const path of [home, passwordFile]) chownSync(path, NOBODY, NOBODY);
+  return { home, passwordFile, account: isRoot ? { uid: NOBODY, gid: NOBODY } : {} };
 }

@@ -1,15 +1,14 @@
 // Synapse as one process with PostgreSQL, without federation, presence or rate limits.
-import { chownSync, mkdirSync, writeFileSync } from "node:fs";
+import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { port } from "../../chat/servers/ports.js";
-import { findPostgres } from "../../chat/servers/postgres.js";
+import { createHome, findPostgres } from "../../chat/servers/postgres.js";
 import { execute, Processes } from "../../chat/servers/processes.js";
 import { matrixApi } from "../matrix.js";
 
 /** @import { Site } from "../../chat/types.js" */
 /** @import { Member, Server, SynapseSystem } from "../types.js" */
 
-const NOBODY = 65534;
 const UNLIMITED = { per_second: 100_000, burst_count: 100_000 };
 
 /** @implements {Server} */
@@ -58,14 +57,8 @@ export class SynapseServer {
  * @param {Processes} processes
  */
 async function startDatabase(bin, site, processes) {
-  const home = join(site.directory, "db");
-  const passwordFile = join(home, "password");
-  mkdirSync(home, { mode: 0o700 });
-  writeFileSync(passwordFile, site.secret);
-  // PostgreSQL refuses to run as root.
-  const isRoot = process.getuid?.() === 0;
-  if (isRoot) for (const path of [home, passwordFile]) chownSync(path, NOBODY, NOBODY);
-  const owner = { cwd: home, ...(isRoot && { uid: NOBODY, gid: NOBODY }) };
+  const { home, passwordFile, account } = createHome(site);
+  const owner = { cwd: home, ...account };
   const data = ["-D", join(home, "data")];
   const address = ["-h", "127.0.0.1", "-p", String(port(site, "database", 1))];
   await execute(join(bin, "initdb"), [...data, "-U", "synapse", "-A", "md5", "--pwfile", passwordFile, "-E", "UTF8", "--locale", "C"], owner);

@@ -128,7 +128,7 @@ final class ChannelWatches {
         return added;
     }
 
-    /** A list may have been read between the join and now, so it is told to read the channel again. */
+    /** Sends a reload for each joined channel, because its changes between the join and now were not pushed. */
     private void addJoined() {
         for (String peer : List.copyOf(joined)) {
             joined.remove(peer);
@@ -348,7 +348,7 @@ final class ChannelWatches {
         }
     }
 
-    /** Tells a lister where its watched channels are, in order with their pushes. */
+    /** Sends a lister the position of each watched channel, in order with its pushes. */
     CompletableFuture<Void> sendPositions(Watcher watcher) {
         if (!watcher.isLister || watcher.channels.isEmpty()) {
             return CompletableFuture.completedFuture(null);

@@ -330,7 +330,7 @@ public final class Signals {
 
         @Override
         public boolean mustRead(String peer, String conversation) {
-            return hasWatcher(peer, watcher -> watcher.watchesChanges() && !watcher.isToldOf(conversation));
+            return hasWatcher(peer, watcher -> watcher.watchesChanges() && !watcher.getsUpdatesOf(conversation));
         }
 
         @Override
@@ -347,7 +347,7 @@ public final class Signals {
             if (isPersonal && watcher.isLister) {
                 return false;
             }
-            return watcher.isToldOf(conversation)
+            return watcher.getsUpdatesOf(conversation)
                     || (changed.getLastSequence() != 0 && watcher.channels.contains(conversation));
         }
     }

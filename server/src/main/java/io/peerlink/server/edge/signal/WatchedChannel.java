@@ -15,7 +15,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * A channel with watchers at this router: how far the replica has come, and how far the watchers have been told. The apply thread records
+ * A channel with watchers at this router: its applied position and its pushed position. The apply thread records
  * the former, and one task at a time takes steps.
  */
 final class WatchedChannel {

@@ -64,7 +64,7 @@ public final class Watcher {
     }
 
     /** Returns true if the pushes replace {@code Signal.changed} for this conversation. */
-    boolean isToldOf(String conversation) {
+    boolean getsUpdatesOf(String conversation) {
         return !selection.getChanges() && listed.contains(conversation);
     }
 
