@@ -12,7 +12,7 @@ import java.util.ArrayDeque;
  * remembers a request until its reply arrives, or until the slowest supported link would have carried it.
  *
  * <p>Ratis finds the end of a diverged log one rejection at a time, and would fill the link behind each attempt. So after a rejection or
- * a reset, the window admits one request at a time until the follower accepts one.
+ * a reset, the window admits one small request at a time until the follower accepts one.
  */
 // Ratis workaround: narrow-link
 final class AppendWindow {
@@ -60,7 +60,7 @@ final class AppendWindow {
 
     /** Returns the size limit of the next request. A request always holds at least one entry. */
     synchronized long requestBytesMax() {
-        return WINDOWS_PER_REQUEST * windowBytes;
+        return WINDOWS_PER_REQUEST * (probing ? BYTES_MIN : windowBytes);
     }
 
     synchronized void sent(long callId, long bytes, long nowNanos) {

@@ -75,6 +75,20 @@ final class AppendWindowTest {
     }
 
     @Test
+    void aRejectedLargeRequestDoesNotEnlargeTheNextAttempts() {
+        long initial = window.requestBytesMax();
+        window.sent(1, 1 << 20, 0);
+        window.rejected();
+        window.answered(1, MS);
+        assertThat(window.requestBytesMax()).isEqualTo(initial);
+
+        window.sent(2, 100, MS);
+        window.answered(2, 2 * MS);
+        window.accepted();
+        assertThat(window.requestBytesMax()).isGreaterThan(1 << 20);
+    }
+
+    @Test
     void aNewStreamStartsWithOneRequest() {
         window.reset();
         window.sent(1, 100, 0);
