@@ -71,7 +71,7 @@ function Layout() {
     const isNewcomer = arriving.current && session.conversations.items.length === 0;
     arriving.current = false;
     if (isHome && (isNewcomer || (element.current?.clientWidth ?? 0) >= NARROW_PX)) {
-      navigation.go(session.startRoute(), { replace: true });
+      navigation.start(session.startRoute());
     }
   }, [route.room, isHome, loaded]);
   useEffect(() => {

@@ -33,10 +33,7 @@ export class Navigation extends Store {
   /** Takes the route from the tab's address, and follows it. `base` is the start of the fragment, such as `#`. */
   attach(tab: Tab, base: string) {
     this.detach();
-    const follow = (hasReturned = false) => {
-      const { hash } = tab.url;
-      this.#show(parseRoute(hash.startsWith(`${base}/`) ? hash.slice(base.length) : ""), hasReturned);
-    };
+    const follow = (hasReturned = false) => this.#show(this.#addressed(), hasReturned);
     this.#attached = { tab, base, stop: tab.onFragmentChange(follow) };
     follow();
   }
@@ -66,6 +63,18 @@ export class Navigation extends Store {
     const tab = this.#attached?.tab;
     tab?.rewrite(href, replace || href === tab.url.hash ? "replace" : "push");
     this.#show(route, false);
+  }
+
+  /** Shows a route in place of the empty one. A browser reports a new address later, so this reads the address itself. */
+  start(route: Route) {
+    const { room, view } = this.#addressed();
+    if (!room && !view) this.go(route, { replace: true });
+  }
+
+  #addressed(): Route {
+    if (!this.#attached) return {};
+    const { tab, base } = this.#attached;
+    return parseRoute(tab.url.hash.startsWith(`${base}/`) ? tab.url.hash.slice(base.length) : "");
   }
 
   #show(route: Route, hasReturned: boolean) {

@@ -35,6 +35,20 @@ test("the route follows the address below its base", () => {
   assert.deepEqual(navigation.route, {});
 });
 
+test("the start route does not replace an address whose change has not been reported yet", () => {
+  const tab = new FakeTab();
+  const navigation = new Navigation({ name: "me", listed: () => undefined });
+  navigation.attach(tab, "#");
+  navigation.start({ room: "general" });
+  assert.equal(tab.url.hash, "#/general");
+
+  tab.visit("#/", "push");
+  tab.rewrite("#/books/1", "push");
+  navigation.start({ room: "general" });
+
+  assert.equal(tab.url.hash, "#/books/1");
+});
+
 test("only a new destination adds a step to the history", () => {
   const tab = new FakeTab();
   const navigation = new Navigation({ name: "me", listed: () => undefined });
