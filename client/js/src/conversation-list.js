@@ -28,6 +28,7 @@ import { canBeUnread, firstUnreadOf } from "./unread.js";
  * @property {boolean} channel
  * @property {boolean} private a group that peers join only by invitation
  * @property {string | undefined} pairedWith in a room for two: the other user
+ * @property {string} [groupRevision] the `revision` that `http.group` returned when the item was last read
  */
 
 /**
@@ -335,6 +336,7 @@ function rowOf(json) {
     channel: json.channel ?? false,
     private: json.private ?? false,
     pairedWith: json.paired_with ?? undefined,
+    groupRevision: json.group_revision ?? undefined,
   };
   return { item, readUpTo: json.read_up_to, count: new UnreadCount(item, item.lastMessage?.sequence) };
 }

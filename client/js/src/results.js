@@ -27,6 +27,7 @@
  * @property {boolean} [private] Whether peers join the group only by invitation.
  * @property {string | null} [paired_with] In a room for two: the other user.
  * @property {number | null} [first_unread] The number of the first message that `unread` counts.
+ * @property {string | null} [group_revision] For a group: the `revision` that a read of it returns.
  */
 
 /**
@@ -71,6 +72,7 @@
  * @property {boolean} [channel] The messages have no recipients, and the history is always shared.
  * @property {boolean} [pair] A room for two. It never has more than two different users, and their blocks apply in it.
  * @property {string} [topic]
+ * @property {string} [revision] An opaque value that changes with the group's settings, its number of members and the caller's membership.
  */
 
 /**

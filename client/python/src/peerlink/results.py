@@ -25,6 +25,7 @@ class Group(TypedDict):
     channel: NotRequired[bool]
     pair: NotRequired[bool]
     topic: NotRequired[str]
+    revision: NotRequired[str]
 
 
 class JobAttempt(TypedDict):
@@ -223,6 +224,7 @@ class Conversation(TypedDict):
     private: NotRequired[bool]
     paired_with: NotRequired[str | None]
     first_unread: NotRequired[int | None]
+    group_revision: NotRequired[str | None]
 
 
 class ConversationPage(TypedDict):

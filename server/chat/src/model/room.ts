@@ -24,6 +24,7 @@ export class Room implements Readable {
   readonly #facts = new Query(() => this.#readFacts());
   /** What that list said about the room when the facts were last read. */
   #readAsGroup: boolean | undefined;
+  #listedRevision: string | undefined;
 
   constructor(session: ChatSession, name: string, isQueue: SessionOptions["isQueue"]) {
     this.name = name;
@@ -143,9 +144,18 @@ export class Room implements Readable {
     void this.members.reload();
   };
 
-  /** Reads the facts again if the room has entered or left the list of conversations. */
+  /** Reads again what a missed signal may have changed. For a listed room, the list reports whether the facts did. */
+  catchUp() {
+    if (!this.listed || this.error || this.#differsFromList) void this.#facts.reload();
+    void this.members.reload();
+  }
+
+  /** Reads the facts again if the room has entered or left the list of conversations, or if the list has newer ones. */
   listChanged() {
-    if (this.listed?.group !== this.#readAsGroup) void this.#facts.reload();
+    const { listed } = this;
+    const isRevised = listed?.groupRevision !== this.#listedRevision && this.#differsFromList;
+    this.#listedRevision = listed?.groupRevision;
+    if (listed?.group !== this.#readAsGroup || isRevised) void this.#facts.reload();
   }
 
   async join() {
@@ -208,6 +218,10 @@ export class Room implements Readable {
     return this.#change(this.#manage.ban(peer));
   }
 
+  get #differsFromList() {
+    return this.listed?.groupRevision !== this.info?.revision;
+  }
+
   get #http() {
     return this.#session.http;
   }
@@ -224,6 +238,7 @@ export class Room implements Readable {
   async #readFacts() {
     const { listed } = this;
     this.#readAsGroup = listed?.group;
+    this.#listedRevision = listed?.groupRevision;
     const [info, isQueue = false] = await Promise.all([
       listed?.group === false || !isName(this.name) ? undefined : this.#readGroup(),
       listed ? false : this.#findQueue?.(this.#http, this.name).catch(() => false),

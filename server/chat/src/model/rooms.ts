@@ -24,9 +24,13 @@ export class Rooms {
     return room;
   }
 
-  /** Reads one room again, or without a name all of them, as far as they are on the screen. */
-  reload(name?: string) {
-    for (const room of this.#rooms.values()) if (name === undefined || room.name === name) room.reload();
+  /** Reads a room again, as far as it is on the screen. */
+  reload(name: string) {
+    this.#rooms.get(name)?.reload();
+  }
+
+  catchUp() {
+    for (const room of this.#rooms.values()) room.catchUp();
   }
 
   listChanged() {

@@ -239,7 +239,7 @@ export class ChatSession extends Store {
    * @param invited false if the user is known to have no invitations
    */
   catchUp(invited = true) {
-    this.rooms.reload();
+    this.rooms.catchUp();
     this.people.outdate();
     if (invited || this.invitations.data?.length !== 0) void this.invitations.reload();
     this.#changeListeners.forEach((listener) => listener());

@@ -52,6 +52,43 @@ test("a change of one group reads only that group and the invitations again", as
   assert.deepEqual(requests, ["GET /v1/groups/films", "GET /v1/invitations"]);
 });
 
+test("after a gap, a room is read again only if the list shows that it has changed", async (t) => {
+  let info = group("books", { revision: "a" });
+  const requests = serve(t, { "GET /v1/groups/books": () => info });
+  const { session, conversations } = sessionOf(t);
+  conversations.set(channel("books", { groupRevision: "a" }));
+  const room = await show(session, "books");
+  requests.length = 0;
+
+  session.catchUp();
+  conversations.set(channel("books", { groupRevision: "a", unread: 1 }));
+  await settle();
+  assert.deepEqual(requests, []);
+
+  info = group("books", { revision: "b", role: "reader" });
+  session.catchUp();
+  conversations.set(channel("books", { groupRevision: "b" }));
+  await settle();
+  assert.deepEqual([requests.length, room.obstacle], [1, "read-only"]);
+});
+
+test("a gap that undoes a signalled change of a room is noticed", async (t) => {
+  let info = group("books", { revision: "a" });
+  serve(t, { "GET /v1/groups/books": () => info });
+  const { session, conversations, signals } = sessionOf(t);
+  conversations.set(channel("books", { groupRevision: "a" }));
+  const room = await show(session, "books");
+  info = group("books", { revision: "b", members: 3 });
+  signals.onGroupChanged?.({ conversation: "books", othersOnly: true });
+  await settle();
+
+  info = group("books", { revision: "a" });
+  session.catchUp();
+  await settle();
+
+  assert.equal(room.info?.members, 2);
+});
+
 test("a name that is no group is a direct conversation", async (t) => {
   serve(t, {});
   const { session } = sessionOf(t);

@@ -1,5 +1,6 @@
 package io.peerlink.server.edge.application;
 
+import com.google.common.hash.Hashing;
 import com.google.protobuf.ByteString;
 import io.peerlink.protocol.v1.ErrorCode;
 import io.peerlink.protocol.v1.GetGroupRequest;
@@ -117,9 +118,17 @@ public final class GroupHandler {
                 .setPair(group.pair())
                 .addAllPairUsers(group.pairUsers())
                 .setRetentionMs(writes.mapper().chat().retention().ofGroup(group.retentionMs()))
-                .setVisibleAfter(group.visibleAfter());
+                .setVisibleAfter(group.visibleAfter())
+                .setRevision(revision(group));
         group.membership()
                 .ifPresent(own -> info.setRole(GroupRole.valueOf(own.role().name())));
         return info.build();
+    }
+
+    /** Returns a digest of everything that the viewer sees of the group. */
+    public static String revision(GroupView.Group group) {
+        return Hashing.farmHashFingerprint64()
+                .hashUnencodedChars(group.toString())
+                .toString();
     }
 }

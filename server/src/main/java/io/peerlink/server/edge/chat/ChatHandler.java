@@ -16,6 +16,7 @@ import io.peerlink.protocol.v1.SearchPeersResponse;
 import io.peerlink.protocol.v1.SendTypingRequest;
 import io.peerlink.protocol.v1.SendTypingResponse;
 import io.peerlink.protocol.v1.Typing;
+import io.peerlink.server.edge.application.GroupHandler;
 import io.peerlink.server.edge.auth.Principal;
 import io.peerlink.server.edge.protocol.BodyLimits;
 import io.peerlink.server.edge.protocol.ErrorMapper;
@@ -93,6 +94,11 @@ public final class ChatHandler {
                     .setPairedWith(conversation.details().pairedWith())
                     .setDisplayName(hidden ? "" : conversation.details().displayName())
                     .setRevision(TimelineQueries.text(conversation.details().revision()));
+            if (summary.getGroup()) {
+                view.groups()
+                        .group(peer, conversation.id())
+                        .ifPresent(group -> summary.setGroupRevision(GroupHandler.revision(group)));
+            }
             long mutedUntilMs = conversation.details().mutedUntilMs();
             if (mutedUntilMs > view.clockMs()) {
                 summary.setMuted(true)

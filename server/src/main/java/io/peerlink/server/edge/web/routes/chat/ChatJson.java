@@ -50,7 +50,9 @@ final class ChatJson {
                 "paired_with",
                 Json.orNull(summary.getPairedWith()),
                 "first_unread",
-                summary.getFirstUnread() == 0 ? JsonNull.INSTANCE : summary.getFirstUnread());
+                summary.getFirstUnread() == 0 ? JsonNull.INSTANCE : summary.getFirstUnread(),
+                "group_revision",
+                Json.orNull(summary.getGroupRevision()));
     }
 
     static JsonObject presence(Presence presence) {

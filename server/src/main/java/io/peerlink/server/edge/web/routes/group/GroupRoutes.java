@@ -152,7 +152,9 @@ public final class GroupRoutes {
                 "pair",
                 info.getPair(),
                 "topic",
-                info.getTopic());
+                info.getTopic(),
+                "revision",
+                info.getRevision());
     }
 
     private static CompletableFuture<Reply> list(Exchange exchange) {
