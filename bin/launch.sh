@@ -139,6 +139,8 @@ find_runtime_options() {
   # Before 25.0.5, the JVM runs the call adapters of an AOT cache without checking that this processor can (JDK-8388703).
   if [ "$major" -eq 25 ]; then
     RUNTIME_OPTIONS+=(-XX:+UnlockDiagnosticVMOptions -XX:-AOTAdapterCaching)
+    # A method that the cache's short training did not optimize would wait 250 times as long as usual for the optimizing compiler.
+    RUNTIME_OPTIONS+=(-XX:Tier2ProfileDelayFactor=20)
   fi
   # A training run must not build on the archives that it replaces.
   [ -z "${CLASS_ARCHIVE_TRAINING:-}" ] || return 0

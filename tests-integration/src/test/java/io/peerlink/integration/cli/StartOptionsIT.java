@@ -68,6 +68,13 @@ final class StartOptionsIT {
                 .isEqualTo(disabled);
     }
 
+    @ParameterizedTest
+    @CsvSource({"25, true", "26, false"})
+    void onlyJava25GetsTheOptionThatLaterReleasesLack(int release, boolean given) throws Exception {
+        assertThat(options(release, Map.of(), "-c router.conf").contains("-XX:Tier2ProfileDelayFactor=20"))
+                .isEqualTo(given);
+    }
+
     @Test
     void everyRouterTrimsItsNativeHeap() throws Exception {
         assertThat(options(25, Map.of(), "-c router.conf")).contains("-XX:TrimNativeHeapInterval=5000");
