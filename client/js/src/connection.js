@@ -141,7 +141,10 @@ export class Connection {
     }
     const rounds = Math.floor(this.#failures++ / urls.length);
     this.#timer = setTimeout(() => this.open(), backoff(rounds, limits.reconnectMinMs, limits.reconnectMaxMs));
-    if (wasAttached) this.#listener.detached();
+    if (!wasAttached) return;
+    // This WebSocket has worked, so a short outage is more likely a restart than a proxy's fault.
+    this.#unopened.probeAt = Date.now() + PROBE_INTERVAL_MS;
+    this.#listener.detached();
   }
 
   /** Asks the router to end the stream after it has processed everything sent so far. */

@@ -36,3 +36,16 @@ test("an outage is not blamed on a proxy", async (t) => {
   await eventually(() => cluster.sockets.length > 30);
   assert.deepEqual(cluster.errors, []);
 });
+
+test("a router that restarts gets no probe from a client whose WebSocket has worked", async (t) => {
+  const cluster = new FakeCluster();
+  const fetch = t.mock.fn(async () => Response.json({ name: "alice" }));
+  await cluster.connect(t, { reconnectMaxMs: 2, fetch });
+  fetch.mock.resetCalls();
+  cluster.upgrades = false;
+
+  cluster.socket.onclose();
+
+  await eventually(() => cluster.sockets.length > 30);
+  assert.equal(fetch.mock.callCount(), 0);
+});
