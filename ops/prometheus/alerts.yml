@@ -238,6 +238,14 @@ groups:
           summary: "{{ $labels.job }}: the webhook of {{ $labels.owner }} fails"
           description: Its messages wait until they expire. The console's peers view shows the last error.
 
+      - alert: PeerLinkNotificationsFail
+        expr: max by (job, medium) (peerlink_notifications_failing) > 0
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.job }}: notifications by {{ $labels.medium }} fail"
+          description: Members who are away hear nothing until this ends. "peerlink doctor" names the service and the cause.
+
       - alert: PeerLinkWebhookRejects
         expr: max by (job, owner) (peerlink_webhook_rejections) >= 3
         for: 1m

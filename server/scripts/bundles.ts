@@ -25,7 +25,7 @@ export function bundles(directory: string): BuildOptions[] {
     charset: "utf8",
     minify: true,
     sourcemap: true,
-    loader: { ".html": "copy", ".json": "copy", ".svg": "copy" },
+    loader: { ".html": "copy", ".json": "copy", ".png": "copy", ".svg": "copy" },
     plugins: [emojiData],
     logLevel: "warning",
   };
@@ -37,6 +37,8 @@ export function bundles(directory: string): BuildOptions[] {
       "chat/chat": "chat/src/chat.css",
       "chat/page": "chat/src/page.css",
       "chat/icon": "chat/src/icon.svg",
+      "chat/icon-192": "chat/src/icon-192.png",
+      "chat/icon-512": "chat/src/icon-512.png",
       "chat/manifest": "chat/src/manifest.json",
     },
     splitting: true,

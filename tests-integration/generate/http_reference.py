@@ -41,6 +41,7 @@ class Subject(NamedTuple):
 SUBJECTS = [
     Subject("Accounts", "[Access control](access.md)", "account"),
     Subject("Signing in", "[Signing in](signing-in.md)", "sign-in"),
+    Subject("Pushes and mail", "[Pushes and mail](notifications.md)", "notifications"),
     Subject("Messages", "[Sending](http-api.md#sending)", "messages"),
     Subject("Inbox", "[Receiving](http-api.md#receiving)", "inbox"),
     Subject("Requests and replies", "[Request and reply](http-api.md#request-and-reply)", "replies"),

@@ -35,6 +35,7 @@ TYPES = {
     "Role": "Role",
     "Schedule": "Schedule",
     "Scope": "Scope",
+    "NotificationSettings": "NotificationSettings",
     "SearchPage": "post /search",
     "SignIn": "SignIn",
     "SignInLink": "SignInLink",

@@ -5,6 +5,7 @@ import { Credentials } from "./credentials.js";
 import { outcomeUnknown, PeerLinkError, unavailable } from "./errors.js";
 import { createOrJoin, ManagedGroup } from "./membership.js";
 import { parseId, sendRequest, toBase64, withCancellation } from "./messages.js";
+import { Notifications } from "./notifications.js";
 import { checkedSegment, limitsOf, reportUnknownOptions, retentionOf, urlsOf } from "./options.js";
 import { bytesOf, ForeignResponse, resultOf } from "./responses.js";
 import { SignIns } from "./sign-ins.js";
@@ -110,6 +111,11 @@ export class HttpApi {
      * @type {SignIns}
      */
     this.signIns = new SignIns(this);
+    /**
+     * @readonly
+     * @type {Notifications}
+     */
+    this.notifications = new Notifications(this);
     /**
      * @readonly
      * @type {Blocks}

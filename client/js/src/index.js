@@ -102,5 +102,6 @@ export { signInSecret, signInUrl, withoutSignIn } from "./sign-in-urls.js";
 /** @typedef {import("./results.js").NewSignIn} NewSignIn */
 /** @typedef {import("./results.js").SignInLink} SignInLink */
 /** @typedef {import("./results.js").SignInMethod} SignInMethod */
+/** @typedef {import("./results.js").NotificationSettings} NotificationSettings */
 /** @typedef {import("./results.js").SignInPreview} SignInPreview */
 /** @typedef {import("./categories.js").ErrorCategory} ErrorCategory */

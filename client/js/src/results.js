@@ -255,6 +255,19 @@
  */
 
 /**
+ * @typedef {object} NotificationSettings
+ * @property {string | null} push_key The `applicationServerKey` for a subscription; null if the routers send no pushes.
+ * @property {boolean} subscribed Whether this sign-in has a push subscription.
+ * @property {number} devices The number of the user's sign-ins that have one.
+ * @property {boolean} mail_available Whether the routers have a mail relay.
+ * @property {string | null} address
+ * @property {boolean} mail Whether the user gets mail about unread messages.
+ * @property {boolean} hide_excerpts Whether pushes and mail omit the text of a message.
+ * @property {{zone: string, start: string, end: string}} quiet_hours
+ * @property {string[]} channels Those in which every message causes a push.
+ */
+
+/**
  * @typedef {object} SearchPage
  * @property {StoredMessage[]} messages
  * @property {string | null} cursor Null on the last page.
@@ -289,6 +302,7 @@
  * @typedef {object} SignInMethod
  * @property {string} issuer
  * @property {string | null} provider The provider's name for a button; null if the issuer offers only links.
+ * @property {boolean} [mail] Present and true if users can ask for a link by mail.
  */
 
 /**

@@ -83,6 +83,32 @@ export class SignInApi {
   }
 
   /**
+   * Asks for a link by mail, from an issuer that has `mail`. It resolves whether or not the address is a user's.
+   * @param {string} issuer
+   * @param {string} address
+   * @param {{signal?: AbortSignal}} [options]
+   */
+  async requestMail(issuer, address, { signal, ...unknown } = {}) {
+    reportUnknown("requestMail", unknown);
+    await this.#result("POST", "/v1/sign-ins/mail", { json: { issuer, address }, signal });
+  }
+
+  /**
+   * Returns the sign-in that `http.signIns.remember` has kept in this browser, if any. It rejects with BAD_TOKEN if that sign-in has ended.
+   * @param {{signal?: AbortSignal}} [options]
+   * @returns {Promise<{name: string, token: string} | undefined>}
+   */
+  async restore({ signal, ...unknown } = {}) {
+    reportUnknown("restore", unknown);
+    return this.#result("POST", "/v1/sign-ins/cookie", { signal });
+  }
+
+  /** Makes the kept sign-in unusable in this browser. It needs no network. */
+  static forget() {
+    if (globalThis.document) globalThis.document.cookie = "__Host-peerlink-tail=; Secure; Path=/; Max-Age=0";
+  }
+
+  /**
    * Begins a sign-in through an issuer's provider, in place of any unfinished one. Send the browser to the resulting `url`.
    * @param {string} issuer
    * @param {{redirectUri?: string, returnTo?: string, invitation?: string, chooseAccount?: boolean, signal?: AbortSignal}} [options] `redirectUri` must be registered with the provider; the

@@ -54,6 +54,14 @@ export class SignIns {
   }
 
   /**
+   * Keeps this sign-in in a cookie, from which `SignInApi.restore` gets it back. Only a page of the router's own origin can do so.
+   * @returns {Promise<void>}
+   */
+  async remember() {
+    return this.#http.request("PUT", "/v1/me/sign-in/cookie");
+  }
+
+  /**
    * Creates a link that signs another device in within 15 minutes. `signInUrl` turns its secret into an address.
    * @returns {Promise<SignInLink & {secret: string}>}
    */

@@ -98,7 +98,3 @@ class PeerLinkChat extends HTMLElement {
 
 describeWith(inPlainWords);
 if (!customElements.get("peerlink-chat")) customElements.define("peerlink-chat", PeerLinkChat);
-// Phones show notifications only through a service worker.
-if (document.querySelector("peerlink-chat[sign-in]") && matchMedia("(pointer: coarse)").matches) {
-  navigator.serviceWorker?.register(new URL("worker.js", import.meta.url)).catch(() => {});
-}

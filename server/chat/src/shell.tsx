@@ -5,6 +5,7 @@ import { Failure, Loading } from "@peerlink/ui/states.tsx";
 import { undoAll } from "@peerlink/ui/store.ts";
 import { useEffect, useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
 import { startNotifier } from "./browser/notifier.ts";
+import { startPush } from "./browser/push.ts";
 import { ChatContext, type Host, useChat } from "./context.ts";
 import { NameDialog, preloadDialogs } from "./dialogs/on-demand.tsx";
 import { Switcher } from "./dialogs/switcher.tsx";
@@ -29,6 +30,7 @@ export function Shell({ session, host }: { session: ChatSession; host: Host }) {
   const { navigation, overlays } = session;
   const chat = useMemo(() => ({ session, navigation, overlays, host }), [session, host]);
   useEffect(() => startNotifier(session, host.room), [session, host.room]);
+  useEffect(() => host.account && startPush(session), [session]);
   useEffect(() => {
     const save = () => session.timelines.save();
     addEventListener("pagehide", save);

@@ -21,7 +21,8 @@ function withImports(path: string): string[] {
 const scripts = new Set(withImports("target/web/chat/element.js"));
 
 test("the files of a first visit stay within their budget", (t) => {
-  const loaded = outputFiles.filter(({ path }) => !path.endsWith(".js") || scripts.has(relative(WORKSPACE, path)));
+  // Only an installation and a notification load the PNG icons.
+  const loaded = outputFiles.filter(({ path }) => !/\.(js|png)$/.test(path) || scripts.has(relative(WORKSPACE, path)));
   const bytes = loaded.reduce((sum, { contents }) => sum + gzipSync(contents).length, 0);
 
   t.diagnostic(`${loaded.length} files have ${bytes} bytes after compression`);

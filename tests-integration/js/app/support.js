@@ -21,7 +21,7 @@ export async function profile(t, options) {
   const errors = [];
   context.on("weberror", (failure) => errors.push(failure.error().stack));
   context.on("dialog", (dialog) => errors.push(`a script opened a dialog: ${dialog.message()}`));
-  context.on("console", (line) => line.type() === "error" && !/^(Failed to load resource|WebSocket connection to)/.test(line.text()) && errors.push(`${line.text()} (${line.location().url}:${line.location().lineNumber})`));
+  context.on("console", (line) => line.type() === "error" && !/^(Failed to load resource|WebSocket connection to|Chrome currently does not support the Push API in incognito mode)/.test(line.text()) && errors.push(`${line.text()} (${line.location().url}:${line.location().lineNumber})`));
   t.after(async () => {
     await context.close();
     assert.deepEqual(errors, []);

@@ -296,6 +296,7 @@ class ListedGroup(TypedDict):
     channel: NotRequired[bool]
     pair: NotRequired[bool]
     topic: NotRequired[str]
+    revision: NotRequired[str]
 
 
 class GroupPage(TypedDict):
@@ -424,6 +425,7 @@ class PutGroupResult(TypedDict):
     channel: NotRequired[bool]
     pair: NotRequired[bool]
     topic: NotRequired[str]
+    revision: NotRequired[str]
 
 
 class Queue(TypedDict):

@@ -1,9 +1,17 @@
-import { Saved } from "@peerlink/ui/saved.ts";
-import { type Alert, Alerts } from "../model/alerts.ts";
+import { undoAll } from "@peerlink/ui/store.ts";
+import { type Alert, Alerts, isSettled } from "../model/alerts.ts";
 import type { ChatSession } from "../model/session.ts";
+import { canNotify, isPushed, mayNotify } from "./push.ts";
 
-export const notificationsWanted = new Saved("localStorage", "chat.notifications", true);
-export const canNotify = () => "Notification" in globalThis && isSecureContext;
+/** What a service worker's notification carries. The routers' pushes have the same. */
+interface Destination {
+  user: string;
+  /** The address of the message. */
+  address: string;
+}
+
+/** The changes of the lists within this time share one look at the notifications. */
+const TIDY_MS = 500;
 
 /**
  * Shows a user's alerts as browser notifications, while this tab holds the user's lock. Returns the function that stops
@@ -21,7 +29,11 @@ export function startNotifier(session: ChatSession, room?: string) {
   };
   // An element for one room must not silence a tab that announces all.
   navigator.locks.request(`peerlink.${session.storage.prefix}notifier${room ?? ""}`, { signal }, lead).catch(() => {});
-  const onClick = ({ data }: MessageEvent) => data?.user === session.name && session.navigation.go(data.route);
+  const routeOf = ({ user, address }: Destination) => (user === session.name ? session.navigation.routeAt(address) : undefined);
+  const onClick = ({ data }: MessageEvent<Destination>) => {
+    const route = routeOf(data);
+    if (route) session.navigation.go(route);
+  };
   navigator.serviceWorker?.addEventListener("message", onClick, { signal });
 
   const shown = new Set<Notification>();
@@ -30,23 +42,36 @@ export function startNotifier(session: ChatSession, room?: string) {
   addEventListener("pagehide", closeShown, { signal });
   const alerts = new Alerts(session, {
     room,
-    isWanted: () => leads && Notification.permission === "granted" && notificationsWanted.value,
+    isWanted: () => leads && mayNotify() && !isPushed(session.name),
     show: (alert) => show(session, alert, shown),
   });
+  let tidying: ReturnType<typeof setTimeout> | undefined;
+  const tidy = () => {
+    tidying = undefined;
+    void closeWorkerNotifications((destination) => {
+      const route = routeOf(destination);
+      return route !== undefined && isSettled(session, route);
+    });
+  };
+  const stopTidying = undoAll(
+    [session.conversations, session.threads].map((list) => list.subscribe(() => (tidying ??= setTimeout(tidy, TIDY_MS)))),
+  );
   return () => {
     alerts.close();
+    stopTidying();
+    clearTimeout(tidying);
     closing.abort();
     closeShown();
-    void closeWorkerNotifications((user) => user === session.name);
+    void closeWorkerNotifications(({ user }) => user === session.name);
   };
 }
 
-/** Closes these users' notifications that a service worker has shown. They outlast the page. */
-export async function closeWorkerNotifications(isAffected: (user: string | undefined) => boolean) {
+/** Closes these notifications that a service worker has shown. They outlast the page. */
+export async function closeWorkerNotifications(isAffected: (destination: Destination) => boolean) {
   try {
     const registration = await navigator.serviceWorker.getRegistration();
     for (const notification of (await registration?.getNotifications()) ?? []) {
-      if (notification.data?.route && isAffected(notification.data.user)) notification.close();
+      if (notification.data?.user && isAffected(notification.data)) notification.close();
     }
   } catch {
     // This browser has no such notifications.
@@ -67,6 +92,7 @@ async function show(session: ChatSession, { title, route, ...options }: Alert, s
     // Phones show notifications only through a service worker, which the app's own page registers.
     const registration = await navigator.serviceWorker?.getRegistration();
     if (session.isClosed) return;
-    await registration?.showNotification(title, { ...options, data: { route, user: session.name } });
+    const data: Destination = { user: session.name, address: new URL(session.navigation.href(route), location.href).href };
+    await registration?.showNotification(title, { ...options, data });
   }
 }

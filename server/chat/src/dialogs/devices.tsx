@@ -18,10 +18,13 @@ export function Devices({ account }: { account: Account }) {
 
   const list = usePoll(() => listDevices(session), [useStore(overlays).dialogs.length]);
   const hasProvider = list.data?.some(({ method }) => method === "provider");
+  const address = useStore(session.notifications).settings?.address;
   const askEverywhere = () =>
     overlays.open(ConfirmDialog, {
       title: "Sign out on all devices?",
-      warning: signOutWarning(hasProvider),
+      warning: address
+        ? `Whoever reads the mail to ${address} may still be able to sign in. If you added that address on another device, it is removed. ${signOutWarning(true)}`
+        : signOutWarning(hasProvider),
       verb: "Sign out",
       action: () => account.signOutEverywhere(),
     });

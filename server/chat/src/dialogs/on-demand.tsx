@@ -16,6 +16,7 @@ export const EmojiPicker = onDemand(async () => (await loadEmoji()).EmojiPicker)
 export const InviteDialog = onDemand(async () => (await loadRare()).InviteDialog);
 export const MembersDialog = onDemand(async () => (await loadRare()).MembersDialog);
 export const NameDialog = onDemand(async () => (await loadRare()).NameDialog);
+export const NotificationsDialog = onDemand(async () => (await loadRare()).NotificationsDialog);
 export const SettingsDialog = onDemand(() =>
   loadRare().then(
     ({ SettingsDialog }) => SettingsDialog,

@@ -4,4 +4,5 @@
 export * from "../views/search.tsx";
 export * from "./channel-forms.tsx";
 export * from "./members.tsx";
+export * from "./notifications.tsx";
 export * from "./settings.tsx";

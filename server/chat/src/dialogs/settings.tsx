@@ -3,20 +3,31 @@ import { fieldsOf } from "@peerlink/ui/forms.ts";
 import { useAction, usePoll, useStore } from "@peerlink/ui/hooks.ts";
 import { ErrorNote, polled } from "@peerlink/ui/states.tsx";
 import { useState } from "preact/hooks";
-import { canNotify, notificationsWanted } from "../browser/notifier.ts";
 import { useChat } from "../context.ts";
 import { readOwnProfile, saveOwnProfile } from "../model/profile.ts";
 import { Avatar, Name } from "../ui/person.tsx";
 import { Devices } from "./devices.tsx";
+import { NotificationsDialog, ThisDevice } from "./notifications.tsx";
 
 const THEMES = { "": "Automatic", light: "Light", dark: "Dark" };
 
 export function SettingsDialog({ onClose }: { onClose: () => void }) {
-  const { host } = useChat();
+  const { host, overlays } = useChat();
   return (
     <Dialog title="Settings" onClose={onClose}>
       <ProfileForm />
-      <Notifications />
+      <div class="divided">
+        {host.account ? (
+          <div class="row spread">
+            <span>Notifications and email</span>
+            <button class="button small" aria-label="Change notifications and email" onClick={() => overlays.open(NotificationsDialog, {})}>
+              Change
+            </button>
+          </div>
+        ) : (
+          <ThisDevice />
+        )}
+      </div>
       {host.setTheme && <Theme />}
       <Blocked />
       {host.account && <Devices account={host.account} />}
@@ -66,37 +77,6 @@ function ProfileForm({ onSaved }: { onSaved?: () => void }) {
       </div>
     </form>
   ));
-}
-
-function Notifications() {
-  const [, setChanges] = useState({});
-  const permission = canNotify() ? Notification.permission : undefined;
-  const onChange = async (event: Event) => {
-    notificationsWanted.value = (event.target as HTMLInputElement).checked;
-    if (notificationsWanted.value) await Notification.requestPermission();
-    setChanges({});
-  };
-  const hints = {
-    undefined: "This browser cannot show them here. On an iPhone, add the chat to your home screen first.",
-    denied: "Your browser blocks them. Allow notifications in its settings for this site.",
-  };
-  return (
-    <label class="check divided">
-      <input
-        type="checkbox"
-        checked={permission === "granted" && notificationsWanted.value}
-        disabled={!permission || permission === "denied"}
-        onChange={onChange}
-      />
-      <span>
-        Notifications
-        <small class="muted">
-          {hints[permission as keyof typeof hints] ??
-            "For mentions, replies and direct messages, while the chat is open in a tab."}
-        </small>
-      </span>
-    </label>
-  );
 }
 
 function Theme() {

@@ -6,7 +6,7 @@ import type { Site } from "./connection.ts";
 import { forgetUser } from "./storage.ts";
 import type { Tab } from "./tab.ts";
 import { dropForeignRoute } from "./user-tab.ts";
-import { explaining } from "./words.ts";
+import { explaining, Refusal } from "./words.ts";
 
 /** The cluster that last accepted a credential, and its issuers at that time. */
 interface Home {
@@ -44,10 +44,14 @@ export class Account extends Store {
   error: unknown;
   /** True while a return from the provider is being checked. */
   finishing = false;
+  /** True while a browser without any stored data looks for a sign-in in its cookie. */
+  restoring = false;
   /** Set when a link was of no use to the member who opened it. The chat says so, and clears it. */
   skippedLink = false;
   /** The token that was last refused, but not by the cluster that issued it. */
   #stranded: string | undefined;
+  /** The token that this page has put into the cookie. */
+  #remembered: string | undefined;
   #site;
   #credential = new Saved<Credential | undefined>("localStorage", STORAGE_KEY, undefined);
   /**
@@ -74,6 +78,7 @@ export class Account extends Store {
     ]);
     this.#readAddress();
     if (tab.url.searchParams.has("state")) void this.#finish();
+    if (!this.credential && !this.#wasUsed.value) void this.#restore();
   }
 
   close() {
@@ -133,6 +138,17 @@ export class Account extends Store {
     this.#enter(await (await this.#api()).redeemLink(link.secret, { displayName, idempotencyKey: link.key }));
   }
 
+  /** Takes a link that the user has pasted, with or without text around it. An app on a home screen gets links no other way. */
+  pasteLink(text: string) {
+    const [secret] = /pll_[\w.-]*[0-9a-f]{40}/.exec(text) ?? [];
+    if (!secret) throw new Refusal("That is not a sign-in link. Copy the whole link, and paste it here.");
+    this.#openLink(secret);
+  }
+
+  async requestMail(issuer: string, address: string) {
+    await (await this.#api()).requestMail(issuer, address);
+  }
+
   dropLink() {
     this.error = undefined;
     this.#link.value = undefined;
@@ -168,6 +184,7 @@ export class Account extends Store {
   /** Notes which cluster has accepted the sign-in. */
   async accepted(token: string) {
     this.#stranded = undefined;
+    this.#remember(token);
     try {
       const home = await this.#readHome(token);
       const credential = this.credential;
@@ -244,6 +261,7 @@ export class Account extends Store {
 
   /** @param error why the user must leave */
   #leave(user: string, error: unknown) {
+    SignInApi.forget();
     this.#absent.value = undefined;
     this.#store(undefined, error);
     void forgetUser(user);
@@ -276,10 +294,30 @@ export class Account extends Store {
     dropForeignRoute(this.#tab, this.credential?.name);
     const secret = signInSecret(this.#tab.url.href);
     if (!secret) return;
+    this.#tab.rewrite(withoutSignIn(this.#tab.url.href), "replace");
+    this.#openLink(secret);
+  }
+
+  #openLink(secret: string) {
     if (this.link?.secret !== secret) this.#link.value = { secret, key: newSignInKey() };
     this.error = undefined;
-    this.#tab.rewrite(withoutSignIn(this.#tab.url.href), "replace");
     this.changed();
+  }
+
+  /** Continues the cookie's sign-in after the browser has deleted the storage. */
+  async #restore() {
+    this.restoring = true;
+    const kept = await new SignInApi({ url: this.#site.given }).restore().catch(() => undefined);
+    this.restoring = false;
+    if (kept && !this.#wasUsed.value) this.#store({ name: kept.name, token: kept.token }, undefined);
+    else this.changed();
+  }
+
+  /** The cookie belongs to the page's own router. */
+  #remember(token: string) {
+    if (this.#remembered === token) return;
+    this.#remembered = token;
+    new HttpApi({ url: this.#site.given, token }).signIns.remember().catch(() => (this.#remembered = undefined));
   }
 
   async #finish() {

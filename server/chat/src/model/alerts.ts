@@ -1,7 +1,7 @@
 import { undoAll } from "@peerlink/ui/store.ts";
 import { attention, badge } from "./attention.ts";
 import { excerpt, fromStored, routeTo } from "./messages.ts";
-import type { Route } from "./routes.ts";
+import { resolved, type Route } from "./routes.ts";
 import type { ChatSession } from "./session.ts";
 
 interface Source {
@@ -135,4 +135,19 @@ export class Alerts {
       await this.#sink.show({ title, body: excerpt(message), tag: message.id, route: routeTo(message, self) });
     }
   }
+}
+
+/** Whether a notification that leads to this route has nothing left to announce. One without a room is a summary. */
+export function isSettled(session: ChatSession, route: Route) {
+  const { conversations, threads } = session;
+  if (!conversations.loaded || !threads.loaded) return false;
+  const { room: name, thread, at } = resolved(route, session.name);
+  if (!name) return session.counts().total === 0;
+  const room = session.listed(name);
+  // An invitation names no message.
+  if (!room || !at) return room !== undefined;
+  // The push can overtake the signal that updates the lists.
+  if ((room.lastMessage?.sequence ?? 0) < at && !thread) return false;
+  const counts = thread ? threads.items.find(({ key }) => key === `${room.key}/${thread}`) : room;
+  return counts !== undefined && (counts.firstUnread ?? Infinity) > at;
 }

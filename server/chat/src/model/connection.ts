@@ -3,6 +3,7 @@ import { Store } from "@peerlink/ui/store.ts";
 import { HttpApi } from "peerlink";
 import { openSession } from "./open-session.ts";
 import type { ChatSession, SessionOptions } from "./session.ts";
+import { explaining } from "./words.ts";
 
 interface Info {
   urls: string[];
@@ -31,6 +32,12 @@ export class Site {
   }
 
   bodyBytesMax = async () => (await this.#read())?.body_bytes ?? BODY_BYTES_DEFAULT;
+
+  /** @param code from the link in a mail */
+  async unsubscribe(code: string) {
+    const words = { BAD_CODE: "This link is incomplete, or for an address that you no longer use here." };
+    await new HttpApi({ url: await this.urls() }).request("POST", `/v1/unsubscribe/${code}`).catch(explaining(words));
+  }
 
   #read() {
     return (this.#info ??= new HttpApi({ url: this.given, requestTimeoutMs: 5_000 })

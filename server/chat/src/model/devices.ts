@@ -8,3 +8,5 @@ export const signOutDevice = ({ http }: ChatSession, id: string) => http.signIns
 /** Returns a link to the page that signs the user in on another device. */
 export const linkDevice = async ({ http }: ChatSession, page: string) =>
   signInUrl(page, (await http.signIns.linkDevice()).secret ?? "");
+
+export const linkAddress = (page: string, secret: string) => signInUrl(page, secret);

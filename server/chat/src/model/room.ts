@@ -9,7 +9,8 @@ import type { Readable } from "./reading.ts";
 import type { ChatSession, SessionOptions } from "./session.ts";
 import { explaining } from "./words.ts";
 
-export type MuteLevel = "unmuted" | "mentions" | "muted";
+/** In a channel, only "all" pushes the messages that neither mention the user nor are in a followed thread. */
+export type MuteLevel = "all" | "unmuted" | "mentions" | "muted";
 
 /** With these errors, a name is not that of a group that the user can see. */
 const NO_GROUP = ["NOT_FOUND", "INVALID", "FORBIDDEN", "CONFLICT"];
@@ -37,7 +38,7 @@ export class Room implements Readable {
   subscribe(listener: () => void) {
     const session = this.#session;
     return undoAll(
-      [this.#facts, session, session.conversations, session.people].map((store) => store.subscribe(listener)),
+      [this.#facts, session, session.conversations, session.people, session.notifications].map((store) => store.subscribe(listener)),
     );
   }
 
@@ -134,7 +135,7 @@ export class Room implements Readable {
 
   get muteLevel(): MuteLevel {
     const { listed } = this;
-    if (!listed || !isMuted(listed)) return "unmuted";
+    if (!listed || !isMuted(listed)) return this.#session.notifications.coversAll(this.name) ? "all" : "unmuted";
     return listed.mutedExcept ? "mentions" : "muted";
   }
 
@@ -188,7 +189,8 @@ export class Room implements Readable {
   }
 
   async setMuteLevel(level: MuteLevel) {
-    if (level === "unmuted") await this.#http.unmute(this.name);
+    await this.#session.notifications.setCoversAll(this.name, level === "all");
+    if (level === "all" || level === "unmuted") await this.#http.unmute(this.name);
     else await this.#http.mute(this.name, level === "mentions" ? { except: "mentions" } : {});
     await this.#session.conversations.refresh();
   }

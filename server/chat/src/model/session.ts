@@ -16,6 +16,7 @@ import type { Drafts } from "./drafts.ts";
 import { readInvitations } from "./invitations.ts";
 import { roomOf } from "./messages.ts";
 import { Navigation } from "./navigation.ts";
+import { Notifications } from "./notifications.ts";
 import { People } from "./people.ts";
 import { Places } from "./places.ts";
 import { Rooms } from "./rooms.ts";
@@ -70,6 +71,7 @@ export class ChatSession extends Store {
   readonly overlays = new Overlays();
   readonly copies = new Copies(this);
   readonly places: Places;
+  readonly notifications: Notifications;
   readonly seenMentions: SeenMentions;
   /** The invitations that wait for an answer. */
   readonly invitations = new Query(() => readInvitations(this.http));
@@ -105,6 +107,7 @@ export class ChatSession extends Store {
     this.threads = client.threadList();
     this.timelines = storage.timelines;
     this.rooms = new Rooms(this, isQueue);
+    this.notifications = new Notifications(client.http);
     this.places = new Places(this.name);
     this.seenMentions = new SeenMentions(storage.prefix);
     for (const list of [this.conversations, this.threads]) list.subscribe((items) => this.seenMentions.follow(items));

@@ -6,6 +6,7 @@ import { Empty, Loading } from "@peerlink/ui/states.tsx";
 import type { ComponentChildren } from "preact";
 import { useEffect, useLayoutEffect, useMemo, useState } from "preact/hooks";
 import { closeWorkerNotifications } from "../browser/notifier.ts";
+import { endOthersPush } from "../browser/push.ts";
 import { browserTab } from "../browser/tab.ts";
 import type { Host } from "../context.ts";
 import { SignOutButton } from "../dialogs/sign-out.tsx";
@@ -14,6 +15,7 @@ import { AccountConnection } from "../model/account-connection.ts";
 import type { Site } from "../model/connection.ts";
 import type { Embedding } from "../model/embedding.ts";
 import { Shell } from "../shell.tsx";
+import { takeUnsubscribeCode, UnsubscribeScreen } from "./unsubscribe.tsx";
 import { Card, LinkScreen, SignInScreen } from "./welcome.tsx";
 
 const SLOW_MS = 3_000;
@@ -25,7 +27,13 @@ export function SignInApp({ site, onTheme }: { site: Site; onTheme: (theme: stri
   const session = connection?.session;
   useStore(session?.people);
   const user = account.credential?.name;
-  useEffect(() => void closeWorkerNotifications((each) => !user || each !== user), [user]);
+  useEffect(() => {
+    if (account.restoring) return;
+    endOthersPush(user);
+    void closeWorkerNotifications((each) => each.user !== user);
+  }, [user, account.restoring]);
+  const [unsubscribeCode, setUnsubscribeCode] = useState(takeUnsubscribeCode);
+  useEffect(() => browserTab.onFragmentChange(() => setUnsubscribeCode(takeUnsubscribeCode())), []);
 
   const [theme, setTheme] = useState(savedTheme.value);
   useLayoutEffect(() => onTheme((savedTheme.value = theme)), [theme]);
@@ -36,7 +44,8 @@ export function SignInApp({ site, onTheme }: { site: Site; onTheme: (theme: stri
   useEffect(() => void (session || showStatus(0, "")), [session]);
   const shell = useMemo(() => session && <Shell key={session} session={session} host={host} />, [session, host]);
 
-  if (account.finishing) return <Loading />;
+  if (unsubscribeCode) return <UnsubscribeScreen site={site} code={unsubscribeCode} onDone={() => setUnsubscribeCode(undefined)} />;
+  if (account.finishing || account.restoring) return <Loading />;
   if (account.link) {
     return (
       <LinkScreen

@@ -1,4 +1,5 @@
 // The screens before the chat: the ways to sign in, and the confirmation of a link.
+import { copyText } from "@peerlink/ui/clipboard.ts";
 import { describe, detailsOf } from "@peerlink/ui/errors.ts";
 import { fieldsOf } from "@peerlink/ui/forms.ts";
 import { useAction, usePoll } from "@peerlink/ui/hooks.ts";
@@ -6,9 +7,11 @@ import { Icon } from "@peerlink/ui/icon.tsx";
 import { Initials } from "@peerlink/ui/initials.tsx";
 import { ErrorNote, Loading, polled } from "@peerlink/ui/states.tsx";
 import type { ComponentChildren } from "preact";
-import { useEffect, useRef } from "preact/hooks";
+import { useEffect, useRef, useState } from "preact/hooks";
+import { isOffHomeScreen } from "../browser/push.ts";
 import { SignOutButton } from "../dialogs/sign-out.tsx";
 import type { Account, OpenedLink } from "../model/account.ts";
+import { linkAddress } from "../model/devices.ts";
 
 export function Card({
   title,
@@ -48,6 +51,7 @@ export function SignInScreen({ account }: { account: Account }) {
       )}
       {polled(methods, (issuers) => {
         const providers = issuers.filter(({ provider }) => provider);
+        const byMail = issuers.filter(({ mail }) => mail).map(({ issuer }) => issuer);
         if (issuers.length === 0) {
           return (
             <p class="muted">
@@ -63,16 +67,81 @@ export function SignInScreen({ account }: { account: Account }) {
                 Continue with {provider}
               </button>
             ))}
-            <p class={providers.length > 0 ? "muted" : undefined}>
-              {providers.length > 0 ? "Or open" : "Open"} the sign-in link that you were sent. If you have none, ask the
-              person who runs this chat.
-            </p>
+            {byMail.length > 0 ? (
+              <MailForm account={account} issuers={byMail} isPrimary={providers.length === 0} />
+            ) : (
+              <p class={providers.length > 0 ? "muted" : undefined}>
+                {providers.length > 0 ? "Or open" : "Open"} the sign-in link that you were sent. If you have none, ask the
+                person who runs this chat.
+              </p>
+            )}
+            <PasteForm account={account} />
             <p class="muted">Already signed in on another device? Open Settings there, and choose Link a phone.</p>
           </>
         );
       })}
       {account.isStranded && <SignOutButton account={account} />}
     </Card>
+  );
+}
+
+function MailForm({ account, issuers, isPrimary }: { account: Account; issuers: string[]; isPrimary: boolean }) {
+  const [sentTo, setSentTo] = useState<string>();
+  const send = useAction(async (event: SubmitEvent) => {
+    const { address } = fieldsOf(event);
+    setSentTo(undefined);
+    await Promise.all(issuers.map((issuer) => account.requestMail(issuer, address)));
+    setSentTo(address);
+  });
+  return (
+    <form class="stack" onSubmit={send.run}>
+      <label>
+        Your email address
+        <input type="email" name="address" required maxlength={254} autocomplete="email" />
+      </label>
+      <ErrorNote error={send.error} />
+      {sentTo && (
+        <p class="note" role="status">
+          If {sentTo} belongs to a member, a link is on its way. Look in your spam folder too. If nothing arrives, ask the
+          person who runs this chat.
+        </p>
+      )}
+      <button class={isPrimary ? "button primary large" : "button large"} disabled={send.busy}>
+        Mail me a sign-in link
+      </button>
+    </form>
+  );
+}
+
+function PasteForm({ account }: { account: Account }) {
+  const open = useAction((event: SubmitEvent) => account.pasteLink(fieldsOf(event).link));
+  return (
+    <form class="stack" onSubmit={open.run}>
+      <div class="row fields">
+        <label>
+          Or paste a sign-in link
+          <input name="link" required autocomplete="off" autocapitalize="off" />
+        </label>
+        <button class="button">Open</button>
+      </div>
+      <ErrorNote error={open.error} />
+    </form>
+  );
+}
+
+/** On an iPhone, a link opens in Safari, and would sign only Safari in. */
+function CopyOffer({ secret }: { secret: string }) {
+  const [result, setResult] = useState("");
+  const copy = () => copyText(linkAddress(location.href, secret), "Copied. Now open the chat from your home screen, and paste it.");
+  return (
+    <>
+      <button type="button" class="button large" onClick={() => copy().then(setResult)}>
+        Copy the link for the home screen
+      </button>
+      <p class="muted small" role="status">
+        {result || "If the chat is on your home screen, paste the link there instead. It works only once."}
+      </p>
+    </>
   );
 }
 
@@ -189,6 +258,7 @@ export function LinkScreen({
           )}
         </button>
         {current && stay}
+        {isOffHomeScreen() && <CopyOffer secret={link.secret} />}
         {!name && (
           <p class="muted small">
             Already a member? Joining again gives you a second account.{" "}

@@ -5,11 +5,13 @@ import { Saved } from "@peerlink/ui/saved.ts";
 import { Badge } from "@peerlink/ui/states.tsx";
 import type { Invitation } from "peerlink";
 import { useState } from "preact/hooks";
-import { canNotify } from "../browser/notifier.ts";
+import { canNotify, isOffHomeScreen, syncPush } from "../browser/push.ts";
 import { useChat } from "../context.ts";
+import { NotificationsDialog } from "../dialogs/on-demand.tsx";
 import { Name } from "../ui/person.tsx";
 
 const declined = new Saved("localStorage", "chat.notifications-declined", false);
+const addressDeclined = new Saved("localStorage", "chat.address-declined", false);
 
 const INVITATIONS_SHOWN = 3;
 
@@ -67,21 +69,37 @@ export function Invitations() {
 }
 
 /** A browser asks for the permission only after a click. */
+/** Offers the ways to hear of messages while the chat is closed, one at a time. */
 export function NotificationOffer() {
-  const { host } = useChat();
-  const [answered, setAnswered] = useState(declined.value);
-  if (answered || !host.account || !canNotify() || Notification.permission !== "default") return null;
-  const decline = () => {
-    declined.value = true;
-    setAnswered(true);
-  };
-  return (
+  const { host, session, overlays } = useChat();
+  const { settings } = useStore(session.notifications);
+  const [, setAnswers] = useState({});
+  const offer = (icon: string, label: string, refusal: Saved<boolean>, accept: () => unknown) => (
     <div class="row notification-offer">
-      <button class="item" onClick={() => Notification.requestPermission().then(() => setAnswered(true))}>
-        <Icon name="bell" />
-        <span class="label">Turn on notifications</span>
+      <button class="item" onClick={accept}>
+        <Icon name={icon} />
+        <span class="label">{label}</span>
       </button>
-      <IconButton icon="close" label="Not now" onClick={decline} />
+      <IconButton
+        icon="close"
+        label="Not now"
+        onClick={() => {
+          refusal.value = true;
+          setAnswers({});
+        }}
+      />
     </div>
   );
+  const explain = () => overlays.open(NotificationsDialog, {});
+  const ask = async () => {
+    await Notification.requestPermission();
+    setAnswers({});
+    await syncPush(session).catch(() => {});
+  };
+  if (!host.account) return null;
+  if (!declined.value && (canNotify() ? Notification.permission === "default" : isOffHomeScreen())) {
+    return offer("bell", "Turn on notifications", declined, canNotify() ? ask : explain);
+  }
+  const lacksAddress = settings?.mail_available && !settings.address && !addressDeclined.value;
+  return lacksAddress ? offer("at", "Add your email address", addressDeclined, explain) : null;
 }

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { MessagePreview } from "peerlink";
-import { type Alert, Alerts } from "../../src/model/alerts.ts";
+import { type Alert, Alerts, isSettled } from "../../src/model/alerts.ts";
 import { direct, serve, sessionOf, settle, stored } from "../support/session.ts";
 
 test("a new direct message raises one alert, and what was unread before raises none", async (t) => {
@@ -52,4 +52,15 @@ test("an element for one room announces no other", async (t) => {
   await settle();
 
   assert.deepEqual(shown, ["here"]);
+});
+
+test("a notification is settled once its message is listed and read", (t) => {
+  serve(t, {});
+  const { session, conversations } = sessionOf(t);
+  const isSettledWith = (last: number, firstUnread?: number) => {
+    conversations.set(direct("ann", { firstUnread, lastMessage: { sequence: last } as MessagePreview }));
+    return isSettled(session, { room: "ann", at: 5 });
+  };
+
+  assert.deepEqual([isSettledWith(4), isSettledWith(5, 5), isSettledWith(5), isSettledWith(6, 6)], [false, false, true, true]);
 });

@@ -299,7 +299,27 @@ public enum ErrorCode {
     /**
      * The cluster has 100 links that create new users. Revoke some.
      */
-    TOO_MANY_LINKS;
+    TOO_MANY_LINKS,
+    /**
+     * The text is not one email address in ASCII.
+     */
+    BAD_ADDRESS,
+    /**
+     * The code that confirms an address, or that of a link to unsubscribe, is wrong or no longer valid.
+     */
+    BAD_CODE,
+    /**
+     * Another user of the issuer has this email address.
+     */
+    ADDRESS_TAKEN,
+    /**
+     * The mail relay did not accept the mail. {@code peerlink doctor} names the cause.
+     */
+    MAIL_FAILED,
+    /**
+     * The user gets a push for every message of 100 channels, or 1,000 members do in this channel.
+     */
+    TOO_MANY_SUBSCRIBERS;
 
     /** Returns true for the TLS failures {@link #UNTRUSTED_ROUTER} and {@link #TLS_MISMATCH}. */
     public boolean isDistrust() {

@@ -3,6 +3,7 @@ package io.peerlink.client;
 import io.peerlink.client.encryption.Opener;
 import io.peerlink.client.session.Queries;
 import io.peerlink.client.session.Rpc;
+import io.peerlink.protocol.v1.GetNotificationSettingsRequest;
 import io.peerlink.protocol.v1.ListFailureReasonsRequest;
 import io.peerlink.protocol.v1.ListGroupsRequest;
 import io.peerlink.protocol.v1.ListInstanceLabelsRequest;
@@ -29,6 +30,21 @@ public final class OwnData {
      * @param text the reason
      */
     public record Reason(MessageId first, MessageId last, String author, String text) {}
+
+    /**
+     * What a user who signs in has stored for its pushes and mail.
+     *
+     * @param address its email address; empty if it has none
+     * @param zone the time zone of its quiet hours; empty if it has none
+     */
+    public record Contact(String address, String zone) {}
+
+    /** Returns this peer's email address and time zone. */
+    public CompletableFuture<Contact> contact() {
+        return queries.call(Rpc.GET_NOTIFICATION_SETTINGS, GetNotificationSettingsRequest.getDefaultInstance())
+                .thenApply(settings -> new Contact(
+                        settings.getAddress(), settings.getQuietHours().getZone()));
+    }
 
     /** Returns one page of the groups and queues with messages that this peer has left at least once. */
     public CompletableFuture<Page<String>> formerGroups(String cursor, int limit) {

@@ -8,6 +8,7 @@ import io.peerlink.server.config.OperatorList;
 import io.peerlink.server.config.ServerConfig;
 import io.peerlink.server.config.Setting;
 import io.peerlink.server.doctor.Finding;
+import io.peerlink.server.doctor.MailCheck;
 import io.peerlink.server.doctor.SignInCheck;
 import io.peerlink.server.tls.CertificateCheck;
 import java.nio.file.Path;
@@ -64,9 +65,10 @@ final class ConfigMain {
         }
     }
 
-    /** Returns false if a provider contradicts the configuration. One that is unreachable may work on the routers' machines. */
+    /** Returns false if the mail relay is not usable, or if a provider contradicts the configuration. An unreachable provider may work on the routers' machines. */
     private static boolean checkSignIn(ServerConfig config) {
-        List<Finding> findings = SignInCheck.examine(config);
+        List<Finding> findings = new ArrayList<>(SignInCheck.examine(config));
+        findings.addAll(MailCheck.examine(config));
         for (Finding finding : findings) {
             String level = switch (finding.level()) {
                 case OK -> "note: ";

@@ -27,6 +27,8 @@ import io.peerlink.server.edge.auth.Signatures;
 import io.peerlink.server.edge.grpc.EdgeServer;
 import io.peerlink.server.edge.limits.ClientLimits;
 import io.peerlink.server.edge.limits.FreeSpace;
+import io.peerlink.server.edge.notification.Notifier;
+import io.peerlink.server.edge.protocol.ContactChanges;
 import io.peerlink.server.edge.relay.RelayApi;
 import io.peerlink.server.edge.relay.RelayEndpoint;
 import io.peerlink.server.edge.session.ClusterSessions;
@@ -35,8 +37,10 @@ import io.peerlink.server.edge.session.LeaderGate;
 import io.peerlink.server.edge.session.Placement;
 import io.peerlink.server.edge.session.SessionRegistry;
 import io.peerlink.server.edge.signal.Signals;
+import io.peerlink.server.edge.signin.SignInRenewals;
 import io.peerlink.server.edge.web.WebServer;
 import io.peerlink.server.edge.web.WebhookClient;
+import io.peerlink.server.edge.webhook.GuardedPoster;
 import io.peerlink.server.edge.webhook.HostResolver;
 import io.peerlink.server.edge.webhook.WebhookDispatcher;
 import io.peerlink.server.edge.webhook.WebhookSender;
@@ -158,7 +162,8 @@ public final class PeerLinkServer implements AutoCloseable {
             Sweeper sweeper,
             ReplicaAgreement agreement,
             PurgeCoordinator purges,
-            WebhookDispatcher webhooks) {}
+            WebhookDispatcher webhooks,
+            Notifier notifier) {}
 
     /** The components that serve clients. */
     private record Edge(
@@ -257,6 +262,7 @@ public final class PeerLinkServer implements AutoCloseable {
         Optional<ScheduledBackups> backups = backups(config, readiness);
         Edge edge = createEdge(context, replication, access(config, replication.log(), meters, tasks, backups), meters);
         meters.watch(tasks.webhooks());
+        meters.watch(tasks.notifier());
         meters.watch(unsetRetentions);
         meters.watch(leadership, replication.log()::waitingNanos);
         meters.watch(new RouterMeters.Sources(
@@ -328,6 +334,11 @@ public final class PeerLinkServer implements AutoCloseable {
                 raft::purgedIndex,
                 router -> others.purgedIndex(config.clusterId(), raft.history(), router),
                 RaftNode.SEGMENT_BYTES);
+        WebhookClient client = part("webhook client", new WebhookClient());
+        HostResolver resolver = HostResolver.system();
+        ClusterClock clock = replication.clock();
+        WebhookSender sender = new WebhookSender(config.webhooks(), resolver, client, clock);
+        GuardedPoster pushes = GuardedPoster.forPushes(config.notifications().pushServices(), resolver, client);
         return new LeaderTasks(
                 new RetentionRecorder(config.retention(), raft, replication.batcher(), unsetRetentions),
                 new FormatRaiser(
@@ -338,7 +349,10 @@ public final class PeerLinkServer implements AutoCloseable {
                 part("sweep", new Sweeper(own, raft, config.retention())),
                 part("agreement", agreement(config, own)),
                 new PurgeCoordinator(members, raft, own, threads.work()),
-                webhooks(config, own, replication.clock()));
+                part("webhooks", new WebhookDispatcher(config.webhooks(), sender, raft, own, clock::millis)),
+                part(
+                        "notifications",
+                        new Notifier(config, pushes, raft, new ContactChanges(own), clock, random, threads.work())));
     }
 
     private EdgeContext createEdgeContext(
@@ -350,6 +364,8 @@ public final class PeerLinkServer implements AutoCloseable {
             RouterMeters meters)
             throws IOException {
         ClusterLog log = replication.log();
+        SignInRenewals renewals = new SignInRenewals(
+                config, replication.format(), new ContactChanges(replication.batcher()), replication.clock()::millis);
         return new EdgeContext(
                 config,
                 retentions::inForce,
@@ -367,7 +383,7 @@ public final class PeerLinkServer implements AutoCloseable {
                         threads.queries(),
                         replication.clock()::millis,
                         Issuer.isolated(config.access().issuers())),
-                new ApiTokens(log, config.access().issuers()),
+                new ApiTokens(log, config.access().issuers(), renewals::onUse),
                 JwtIssuers.of(config.access().issuers(), log, threads.work()),
                 ClientLimits.of(config, raft),
                 new FreeSpace(config.dataDir(), raft::diskReserveBytes),
@@ -396,7 +412,10 @@ public final class PeerLinkServer implements AutoCloseable {
     private LeaderDuties.Duties leaderDuties(LeaderDuties duties, LeaderTasks tasks, Edge edge, AgreedClock clock) {
         return new LeaderDuties.Duties(
                 leadership,
-                tasks.webhooks()::onApplied,
+                effects -> {
+                    tasks.webhooks().onApplied(effects);
+                    tasks.notifier().onApplied(effects);
+                },
                 tasks.agreement()::onCompared,
                 List.of(
                         tasks.retentions()::setLeading,
@@ -407,7 +426,8 @@ public final class PeerLinkServer implements AutoCloseable {
                         edge.grpc()::setServing,
                         tasks.raiser()::setLeading,
                         tasks.purges()::setLeading,
-                        tasks.webhooks()::setLeading),
+                        tasks.webhooks()::setLeading,
+                        tasks.notifier()::setLeading),
                 () -> servingTerm(clock, tasks.raiser(), duties));
     }
 
@@ -534,14 +554,9 @@ public final class PeerLinkServer implements AutoCloseable {
                                 InstantSource.system())),
                 tasks.purges(),
                 tasks.webhooks(),
+                tasks.notifier(),
                 unsetRetentions,
                 backups);
-    }
-
-    private WebhookDispatcher webhooks(ServerConfig config, CommandBatcher batcher, ClusterClock clock) {
-        WebhookSender sender = new WebhookSender(
-                config.webhooks(), HostResolver.system(), part("webhook client", new WebhookClient()), clock);
-        return part("webhooks", new WebhookDispatcher(config.webhooks(), sender, raft, batcher, clock::millis));
     }
 
     private ReplicaAgreement agreement(ServerConfig config, CommandBatcher batcher) {

@@ -80,6 +80,9 @@ public sealed interface Effect {
 
     record MuteChanged(String peer, String conversation) implements Effect {}
 
+    /** The user has changed how it is notified. */
+    record ContactChanged(String peer) implements Effect {}
+
     /** The webhook was set, changed or removed. */
     record WebhookChanged(String owner) implements Effect {}
 

@@ -3,6 +3,7 @@ package io.peerlink.statemachine;
 import io.peerlink.log.v1.BackEndCommand;
 import io.peerlink.log.v1.Command;
 import io.peerlink.log.v1.OperatorCommand;
+import io.peerlink.log.v1.SignInCommand;
 
 /**
  * The log and table formats that this version supports.
@@ -44,7 +45,7 @@ public final class Formats {
     /** The format of version 0.8. It adds followed threads, topics and sign-ins, records the configured retentions, erases dropped mentions, and gives places in a room for two. */
     public static final int VERSION_0_8 = 19;
 
-    /** The format of version 0.9. It adds guests, daily limits, secrets for names, any number of followers, and the index of groups by size. */
+    /** The format of version 0.9. It adds guests, daily limits, secrets for names, any number of followers, the index of groups by size, and notifications by push and mail. */
     public static final int VERSION_0_9 = 20;
 
     /** The lowest log format that this version writes and serves clients in. Every router of its cluster must support it. */
@@ -98,9 +99,17 @@ public final class Formats {
             case RAISE_FORMAT -> OLDEST_WRITTEN;
             case BACK_END_COMMAND -> of(command.getBackEndCommand());
             case OPERATOR_COMMAND -> of(command.getOperatorCommand());
-            case SIGN_IN_COMMAND ->
-                command.getSignInCommand().getSignIn().getInvitation().isEmpty() ? OLDEST_WRITTEN : VERSION_0_9;
+            case SIGN_IN_COMMAND -> of(command.getSignInCommand());
+            case CONTACT_COMMAND -> VERSION_0_9;
         };
+    }
+
+    private static int of(SignInCommand command) {
+        return command.hasRenew()
+                        || !command.getSignIn().getInvitation().isEmpty()
+                        || !command.getCreateLinks().getAddress().isEmpty()
+                ? VERSION_0_9
+                : OLDEST_WRITTEN;
     }
 
     public static int of(OperatorCommand command) {

@@ -248,7 +248,11 @@ public enum Rejection {
     /** An issuer's user joins a queue only by invitation. */
     USER_NOT_INVITED(144),
     /** An issuer has its maximum of secrets for names. */
-    TOO_MANY_NAME_SECRETS(145);
+    TOO_MANY_NAME_SECRETS(145),
+    /** Another user of the issuer has this email address. */
+    ADDRESS_TAKEN(146),
+    /** The user, or the channel, has its maximum of subscriptions to every message. */
+    TOO_MANY_SUBSCRIBERS(147);
 
     private final int number;
 

@@ -194,6 +194,8 @@ public interface StateView {
 
     SignInView signIns();
 
+    ContactView contacts();
+
     ScheduleView schedules();
 
     ErasureView erasures();
@@ -650,6 +652,11 @@ public interface StateView {
             SignInOrigin origin) {
         public boolean isSignIn() {
             return origin != SignInOrigin.ORIGIN_NONE;
+        }
+
+        /** Returns true if a link, and no provider, is known to have started this sign-in or the chain of its devices. */
+        public boolean followsLink() {
+            return origin == SignInOrigin.ORIGIN_LINK || origin == SignInOrigin.ORIGIN_DEVICE_AFTER_LINK;
         }
 
         public boolean hasExpired(long nowMs) {

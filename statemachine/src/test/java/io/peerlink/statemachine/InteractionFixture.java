@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
@@ -123,6 +124,10 @@ final class InteractionFixture {
         TOPIC,
         /** alice's next change of the room that she created under manage-rooms. The events on groups leave that room alone. */
         OWN_ROOM,
+        /** Whether the leader would use the subscription of alice's sign-in. */
+        PUSH,
+        /** Likewise for her email address. */
+        ADDRESS,
         /** The next call with alice's sign-in. */
         SIGN_IN,
         /** The result of redeeming an operator's link for alice. */
@@ -210,7 +215,9 @@ final class InteractionFixture {
                 TokenCommands.submit(token, RoomCommands.asUser(Commands.createGroup("salon"))));
         apply(
                 SignInCommands.throughProvider("alice", "sub", "laptop", "Alice"),
-                SignInCommands.link("alice", "link", 1));
+                SignInCommands.link("alice", "link", 1),
+                ContactCommands.subscribe(TokenCommands.byToken("alice", "laptop"), "https://push.invalid/"),
+                ContactCommands.setAddress(TokenCommands.byToken("alice", "laptop"), "alice@example.com"));
         cursor = scenario.view().feed().now("shop");
         searchCursor = scenario.view().search().start("bob", SEARCHED);
     }
@@ -360,6 +367,8 @@ final class InteractionFixture {
                         : "refused";
             case TOPIC -> stored("agenda");
             case OWN_ROOM -> ownRoom();
+            case PUSH -> reach(contact -> !contact.devices().isEmpty());
+            case ADDRESS -> reach(contact -> !contact.settings().getAddress().isEmpty());
             case SIGN_IN ->
                 worksOrRefusal(SignInCommands.linkDevice(TokenCommands.byToken("alice", "laptop"), "phone"));
             case SIGN_IN_LINK -> worksOrRefusal(SignInCommands.redeem("alice", "link", "alice", "desktop"));
@@ -599,5 +608,13 @@ final class InteractionFixture {
         ApplyResult result = scenario.apply(commands);
         assertThat(result.outcomes().toString()).doesNotContain("Refused");
         effects.addAll(result.effects());
+    }
+
+    private String reach(Predicate<ContactView.Contact> exists) {
+        ContactView.Contact contact = scenario.view().contacts().of("alice", scenario.timeMs);
+        if (!exists.test(contact)) {
+            return GONE;
+        }
+        return contact.issuer().isEmpty() ? "paused" : "used";
     }
 }

@@ -234,34 +234,34 @@ final class InteractionTest {
             """;
 
     private static final String SIGN_INS = """
-            event                SIGN_IN    SIGN_IN_LINK
-            NONE                 works      works
-            TOKEN_ROTATED        =          =
-            TOKEN_EXPIRED        =          =
-            TOKEN_COMPROMISED    =          =
-            TOKEN_REVOKED        =          =
-            NAME_LOCKED          BAD_TOKEN  BAD_SIGN_IN
-            NAME_ASSIGNED        BAD_TOKEN  BAD_SIGN_IN
-            NAME_FREED           =          =
-            SENDER_LEAVES        =          =
-            SENDER_BANNED        =          =
-            RECIPIENT_LEAVES     =          =
-            RECIPIENT_BANNED     =          =
-            SENDER_BLOCKED       =          =
-            GROUP_DELETED        =          =
-            HISTORY_DELETED      =          =
-            CANCELLED            =          =
-            RETRACTED            =          =
-            EXPIRED              =          =
-            TRIMMED              =          =
-            QUEUE_PURGED         =          =
-            SENDER_ERASED        BAD_TOKEN  BAD_SIGN_IN
-            RECIPIENT_ERASED     =          =
-            SENDER_SUSPENDED     SUSPENDED  SUSPENDED
-            SENDER_RESTORED      =          =
-            RECIPIENT_SUSPENDED  =          =
-            GRANT_ENDED          =          =
-            BACK_END_ERASED      =          =
+            event                SIGN_IN    SIGN_IN_LINK  PUSH    ADDRESS
+            NONE                 works      works         used    used
+            TOKEN_ROTATED        =          =             =       =
+            TOKEN_EXPIRED        =          =             =       =
+            TOKEN_COMPROMISED    =          =             =       =
+            TOKEN_REVOKED        =          =             =       =
+            NAME_LOCKED          BAD_TOKEN  BAD_SIGN_IN   gone    gone
+            NAME_ASSIGNED        BAD_TOKEN  BAD_SIGN_IN   gone    gone
+            NAME_FREED           =          =             =       =
+            SENDER_LEAVES        =          =             =       =
+            SENDER_BANNED        =          =             =       =
+            RECIPIENT_LEAVES     =          =             =       =
+            RECIPIENT_BANNED     =          =             =       =
+            SENDER_BLOCKED       =          =             =       =
+            GROUP_DELETED        =          =             =       =
+            HISTORY_DELETED      =          =             =       =
+            CANCELLED            =          =             =       =
+            RETRACTED            =          =             =       =
+            EXPIRED              =          =             =       =
+            TRIMMED              =          =             =       =
+            QUEUE_PURGED         =          =             =       =
+            SENDER_ERASED        BAD_TOKEN  BAD_SIGN_IN   gone    gone
+            RECIPIENT_ERASED     =          =             =       =
+            SENDER_SUSPENDED     SUSPENDED  SUSPENDED     paused  paused
+            SENDER_RESTORED      =          =             =       =
+            RECIPIENT_SUSPENDED  =          =             =       =
+            GRANT_ENDED          =          =             =       =
+            BACK_END_ERASED      =          =             =       =
             """;
 
     @ParameterizedTest

@@ -184,6 +184,7 @@ final class Model {
                     COMPLETE_PURGE,
                     RECORD_RETENTIONS,
                     SIGN_IN_COMMAND,
+                    CONTACT_COMMAND,
                     PADDING -> throw new AssertionError("the generator makes no " + command.getKindCase());
             case TICK -> new ModelTick(this).apply(command.getTick());
             case TRIM -> trims.apply(command.getTrim());

@@ -45,6 +45,7 @@ public enum EventType {
     INVITATION("invitation"),
     TOKEN("token"),
     WEBHOOK("webhook"),
+    CONTACT("contact"),
     FAILURE_REASON("failure_reason"),
     INSTANCE_LABEL("instance_label"),
     INVITED("invited", "Invited"),

@@ -83,6 +83,14 @@ public final class ExportLines {
         write(EventType.WEBHOOK, new Table(List.of("url"), List.of(List.of(webhook.url()))));
     }
 
+    public void contact(OwnData.Contact contact) {
+        if (!contact.address().isEmpty() || !contact.zone().isEmpty()) {
+            write(
+                    EventType.CONTACT,
+                    new Table(List.of("address", "zone"), List.of(List.of(contact.address(), contact.zone()))));
+        }
+    }
+
     public void reason(OwnData.Reason reason) {
         write(
                 EventType.FAILURE_REASON,

@@ -28,6 +28,9 @@ import io.peerlink.protocol.v1.InspectionGrpc;
 import io.peerlink.protocol.v1.ListInvitesRequest;
 import io.peerlink.protocol.v1.ListInvitesResponse;
 import io.peerlink.protocol.v1.LockPeerRequest;
+import io.peerlink.protocol.v1.MailSignInLinkRequest;
+import io.peerlink.protocol.v1.MailSignInLinkResponse;
+import io.peerlink.protocol.v1.NotificationsGrpc;
 import io.peerlink.protocol.v1.Replacement;
 import io.peerlink.protocol.v1.RevokeInviteRequest;
 import io.peerlink.protocol.v1.SignInsGrpc;
@@ -601,6 +604,16 @@ public final class ClusterAdmin {
 
     <T> T changeSignIns(Function<SignInsGrpc.SignInsBlockingStub, T> task) {
         return onLeader(leader -> mutate(leader, timeout, router -> task.apply(signInsStub(router))));
+    }
+
+    /** The router waits for its mail relay, so the call gets more time than others. */
+    MailSignInLinkResponse mailSignInLink(MailSignInLinkRequest request) {
+        return onLeader(leader -> mutate(
+                leader,
+                timeout.plusMinutes(1),
+                router -> NotificationsGrpc.newBlockingStub(router.getChannel())
+                        .withDeadline(router.getCallOptions().getDeadline())
+                        .mailSignInLink(request)));
     }
 
     private static SignInsGrpc.SignInsBlockingStub signInsStub(AdministrationBlockingStub router) {

@@ -23,6 +23,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -148,6 +149,12 @@ public final class ClusterClient implements AutoCloseable {
                 .getUnsetRetentionsList()
                 .forEach(unset -> values.put(unset.getKey(), unset.getValue()));
         return values;
+    }
+
+    /** Describes the mail relay and the push services whose last attempt failed. Only the leader has any. Fails like {@link #router}. */
+    public List<String> notificationFailures(String hostPort) {
+        return List.copyOf(
+                getRouter(hostPort, GetRouterRequest.getDefaultInstance()).getNotificationFailuresList());
     }
 
     /** Returns the status of a router's scheduled backups; empty if it takes none. Fails like {@link #router}. */

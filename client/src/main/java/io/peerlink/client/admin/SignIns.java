@@ -11,6 +11,8 @@ import io.peerlink.protocol.v1.ListPeerSignInsRequest;
 import io.peerlink.protocol.v1.ListSignInLinksRequest;
 import io.peerlink.protocol.v1.ListSignInMethodsRequest;
 import io.peerlink.protocol.v1.ListSignInMethodsResponse;
+import io.peerlink.protocol.v1.MailSignInLinkRequest;
+import io.peerlink.protocol.v1.MailSignInLinkResponse;
 import io.peerlink.protocol.v1.RevokeSignInLinksRequest;
 import io.peerlink.protocol.v1.SignInLinkPage;
 import java.time.Duration;
@@ -91,6 +93,40 @@ public final class SignIns {
      */
     public SignInLink.Created createLinkForNewUsers(String issuer, int uses, Duration ttl) {
         return create(request(issuer, ttl).setNewUsers(uses)).items().get(0);
+    }
+
+    /** How {@link #mailLink} ended. */
+    public enum MailResult {
+        /** The relay has accepted the mail. */
+        SENT,
+        /** An earlier call has mailed this address, the user has an address of its own, or it cannot sign in. */
+        SKIPPED,
+        /** The address is not valid, another user has it, or the relay refused it. */
+        REFUSED
+    }
+
+    /**
+     * The outcome of {@link #mailLink}.
+     *
+     * @param result how it ended
+     * @param reason why no mail was sent
+     */
+    public record Mailed(MailResult result, String reason) {}
+
+    /**
+     * Mails a user's first link through the routers' relay. Fails with MAIL_FAILED if the relay is not usable. It is safe to repeat.
+     *
+     * @param peer as {@link #peerNames} returns it
+     */
+    public Mailed mailLink(String issuer, String peer, String address, Duration ttl) {
+        MailSignInLinkRequest request = MailSignInLinkRequest.newBuilder()
+                .setIssuer(issuer)
+                .setPeer(peer)
+                .setAddress(address)
+                .setTtlMs(Math.max(1, ttl.toMillis()))
+                .build();
+        MailSignInLinkResponse response = admin.repeat(() -> admin.mailSignInLink(request));
+        return new Mailed(MailResult.valueOf(response.getResult().name()), response.getReason());
     }
 
     private static CreateSignInLinksRequest.Builder request(String issuer, Duration ttl) {

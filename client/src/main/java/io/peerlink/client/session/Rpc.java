@@ -99,6 +99,20 @@ public final class Rpc<Q, R> {
             read(BackEndsGrpc.getGetNameSecretsMethod());
     public static final Rpc<NameSecrets, ImportNameSecretsResponse> IMPORT_NAME_SECRETS =
             change(BackEndsGrpc.getImportNameSecretsMethod());
+    public static final Rpc<GetNotificationSettingsRequest, NotificationSettings> GET_NOTIFICATION_SETTINGS =
+            read(NotificationsGrpc.getGetNotificationSettingsMethod());
+    public static final Rpc<UpdateNotificationSettingsRequest, NotificationSettings> UPDATE_NOTIFICATION_SETTINGS =
+            change(NotificationsGrpc.getUpdateNotificationSettingsMethod());
+    public static final Rpc<SetChannelSubscriptionRequest, NotificationSettings> SET_CHANNEL_SUBSCRIPTION =
+            change(NotificationsGrpc.getSetChannelSubscriptionMethod());
+    public static final Rpc<SetPushSubscriptionRequest, NotificationSettings> SET_PUSH_SUBSCRIPTION =
+            change(NotificationsGrpc.getSetPushSubscriptionMethod());
+    public static final Rpc<TestPushRequest, TestPushResponse> TEST_PUSH =
+            change(NotificationsGrpc.getTestPushMethod());
+    public static final Rpc<ReportActivityRequest, ReportActivityResponse> REPORT_ACTIVITY =
+            read(NotificationsGrpc.getReportActivityMethod());
+    public static final Rpc<SetAddressRequest, NotificationSettings> SET_ADDRESS =
+            change(NotificationsGrpc.getSetAddressMethod());
     public static final Rpc<MessageSelection, GetStatusResponse> CANCEL_MESSAGE =
             change(OutboxGrpc.getCancelMessageMethod());
     public static final Rpc<MessageSelection, GetStatusResponse> RETRACT_MESSAGE =

@@ -41,7 +41,7 @@ final class ConfigReader {
 
     private static final Pattern ORIGIN =
             Pattern.compile("\\*|[a-z][a-z0-9+.-]*://([a-z0-9._-]+|\\[[0-9a-f:]+])(:[0-9]{1,5})?/?");
-    private static final Pattern BASE_URL = Pattern.compile("https?://([a-z0-9._-]+|\\[[0-9a-f:]+])(:[0-9]{1,5})?/?");
+    static final Pattern BASE_URL = Pattern.compile("https?://([a-z0-9._-]+|\\[[0-9a-f:]+])(:[0-9]{1,5})?/?");
     private static final Pattern WEBHOOK_ORIGIN = Pattern.compile("https://\\*|" + BASE_URL.pattern());
     private static final Pattern NUMBER = Pattern.compile("[0-9.\\s]+");
     private static final List<String> ROUTER_KEYS = List.of("id", "client", "raft", "role");
@@ -77,6 +77,7 @@ final class ConfigReader {
         }
         String clusterId = id("cluster-id");
         Path dataDir = directory("data-dir");
+        Web web = web();
         ServerConfig read = new ServerConfig(
                 routerId,
                 clusterId,
@@ -85,13 +86,14 @@ final class ConfigReader {
                 routers,
                 host("bind-host", true),
                 new Http(host("http.bind", false), (int) number("http.port", 0, 65_535)),
-                web(),
+                web,
                 raft(),
                 limits(),
                 connections(),
                 access(),
                 retention(!entries("access.issuers").isEmpty()),
                 webhooks(),
+                new NotificationReader(this).read(web),
                 backups(dataDir),
                 value("join-when-empty", key -> StrictValues.flag(config, key), false, "true or false"),
                 value("prefer-listeners", key -> StrictValues.flag(config, key), false, "true or false"),
@@ -157,14 +159,14 @@ final class ConfigReader {
     }
 
     /** Browsers omit the default port and the final slash from an origin. */
-    private static String normalizeOrigin(String origin) {
+    static String normalizeOrigin(String origin) {
         return origin.replaceFirst("/$", "")
                 .replaceFirst("^(http:.*):80$", "$1")
                 .replaceFirst("^(https:.*):443$", "$1");
     }
 
     /** Reads a list of strings that must match a pattern, and converts them to lower case. */
-    private List<String> texts(String key, Pattern form, String expected) {
+    List<String> texts(String key, Pattern form, String expected) {
         List<String> texts = value(key, config::getStringList, List.<String>of(), "a list of strings").stream()
                 .map(text -> text.toLowerCase(Locale.ROOT))
                 .toList();
@@ -385,7 +387,7 @@ final class ConfigReader {
         return routers;
     }
 
-    private Path path(String key) {
+    Path path(String key) {
         String text = text(key, "");
         try {
             Path path = Path.of(text);
@@ -410,7 +412,7 @@ final class ConfigReader {
         return directory;
     }
 
-    private String host(String key, boolean mayBeEmpty) {
+    String host(String key, boolean mayBeEmpty) {
         String host = text(key, "127.0.0.1");
         if (!HOST.matcher(host).matches() && !(mayBeEmpty && host.isEmpty())) {
             problem(key, "\"" + host + "\" is neither an address nor a host name");
@@ -434,7 +436,7 @@ final class ConfigReader {
         return id;
     }
 
-    private long number(String key, long min, long max) {
+    long number(String key, long min, long max) {
         return within(Range.ofNumbers(min, max), key, name -> StrictValues.wholeNumber(config, name), "a number");
     }
 
@@ -442,7 +444,7 @@ final class ConfigReader {
         return within(Range.ofBytes(min, max), key, name -> StrictValues.bytes(config, name), "bytes (64 MiB)");
     }
 
-    private Duration duration(String key, Duration min, Duration max) {
+    Duration duration(String key, Duration min, Duration max) {
         return within(Range.ofTimes(min, max), key, this::time, "a duration (10s)");
     }
 
@@ -467,7 +469,7 @@ final class ConfigReader {
         return value;
     }
 
-    private String text(String key, String otherwise) {
+    String text(String key, String otherwise) {
         return value(key, config::getString, otherwise, "a string");
     }
 

@@ -40,6 +40,7 @@ public record ServerConfig(
         Access access,
         Retention retention,
         Webhooks webhooks,
+        NotificationConfig notifications,
         Backups backups,
         boolean joinWhenEmpty,
         boolean preferListeners,

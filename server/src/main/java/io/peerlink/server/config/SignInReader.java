@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
 final class SignInReader {
     private static final List<String> PROVIDER_KEYS = List.of("client-secret-file", "label", "lifetime", "admit");
     private static final List<String> KEYS =
-            List.of("client-id", "client-secret-file", "label", "lifetime", "admit", "link-lifetime");
+            List.of("client-id", "client-secret-file", "label", "lifetime", "admit", "link-lifetime", "mail");
     private static final Pattern DOMAIN = Pattern.compile("[\\p{L}\\p{N}-]++(?:\\.[\\p{L}\\p{N}-]++)++");
     private static final Duration LIFETIME_MIN = Duration.ofMinutes(1);
     private static final Duration LIFETIME_MAX = Duration.ofDays(3_650);
@@ -40,14 +40,15 @@ final class SignInReader {
                 .filter(key -> !KEYS.contains(key))
                 .forEach(key -> problems.accept("unknown key " + key + "; the valid keys are " + KEYS));
         Duration linkLifetime = lifetime("link-lifetime", Duration.ofDays(365));
+        boolean byMail = block.hasPath("mail") && StrictValues.flag(block, "mail");
         if (block.hasPath("client-id")) {
-            return new SignInSettings(linkLifetime, provider(iss));
+            return new SignInSettings(linkLifetime, byMail, provider(iss));
         }
         PROVIDER_KEYS.stream()
                 .filter(block::hasPath)
                 .forEach(key -> problems.accept(key + " applies to a provider, and needs client-id"
                         + (key.equals("lifetime") ? "; link-lifetime applies to links" : "")));
-        return new SignInSettings(linkLifetime, Optional.empty());
+        return new SignInSettings(linkLifetime, byMail, Optional.empty());
     }
 
     private Optional<SignInSettings.Provider> provider(String iss) {

@@ -7,10 +7,11 @@ import java.util.Optional;
 /**
  * An issuer's block {@code sign-in}.
  *
- * @param linkLifetime how long a sign-in lasts after a link
+ * @param linkLifetime how long a sign-in lasts after a link, counted from its last use
+ * @param byMail whether users can ask for a link by mail
  * @param provider absent if the issuer offers only links
  */
-public record SignInSettings(Duration linkLifetime, Optional<Provider> provider) {
+public record SignInSettings(Duration linkLifetime, boolean byMail, Optional<Provider> provider) {
     /**
      * The routers' registration with an OpenID Connect provider, whose address is the issuer's {@code iss}.
      *

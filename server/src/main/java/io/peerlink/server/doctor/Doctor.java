@@ -60,6 +60,7 @@ public final class Doctor {
         ExposureWarning.of(config)
                 .forEach(warning -> doctor.add(Level.WARN, "access", warning.problem(), warning.advice()));
         doctor.findings.addAll(SignInCheck.examine(config));
+        doctor.findings.addAll(MailCheck.examine(config));
         doctor.disk();
         doctor.findings.addAll(BackupCheck.examine(config, Instant.now()));
         doctor.audit();

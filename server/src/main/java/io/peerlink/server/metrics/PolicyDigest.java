@@ -134,6 +134,11 @@ final class PolicyDigest {
                         .filter(admit -> admit.everyone() || !admit.domains().isEmpty())
                         .ifPresent(admit ->
                                 values.add(List.of("admit", issuer.name(), admit.everyone(), admit.domains()))));
+        config.access().issuers().stream()
+                .filter(config.notifications()::signsInByMail)
+                .map(Issuer::name)
+                .sorted()
+                .forEach(name -> values.add(List.of("mail", name)));
         return values;
     }
 

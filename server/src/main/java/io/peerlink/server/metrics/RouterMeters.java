@@ -14,6 +14,7 @@ import io.peerlink.server.dispatch.Dispatcher;
 import io.peerlink.server.edge.EdgeObserver;
 import io.peerlink.server.edge.WebObserver;
 import io.peerlink.server.edge.admin.RouterLoad;
+import io.peerlink.server.edge.notification.Notifier;
 import io.peerlink.server.edge.relay.RelayObserver;
 import io.peerlink.server.edge.session.LeaderGate;
 import io.peerlink.server.edge.session.SessionRegistry;
@@ -152,6 +153,10 @@ public final class RouterMeters implements AutoCloseable {
                 "peerlink.retentions.unset",
                 "Retentions that this router's configuration lacks, and whose recorded values stay in force",
                 () -> unset.values().size());
+    }
+
+    public void watch(Notifier notifier) {
+        NotificationMeters.register(registry, notifier);
     }
 
     public void watch(WebhookDispatcher webhooks) {

@@ -12,6 +12,7 @@ import io.peerlink.statemachine.apply.message.ConversationListMigration;
 import io.peerlink.statemachine.apply.message.ScheduleApplier;
 import io.peerlink.statemachine.apply.peer.AccessApplier;
 import io.peerlink.statemachine.apply.peer.CloseSessionApplier;
+import io.peerlink.statemachine.apply.peer.ContactApplier;
 import io.peerlink.statemachine.apply.peer.NameRecoveryApplier;
 import io.peerlink.statemachine.apply.peer.OpenSessionApplier;
 import io.peerlink.statemachine.apply.peer.RegisterPeerApplier;
@@ -131,6 +132,7 @@ public final class CommandApplier {
                 yield new Outcome.Done();
             }
             case SIGN_IN_COMMAND -> new SignInApplier(state).apply(command.getSignInCommand());
+            case CONTACT_COMMAND -> new ContactApplier(state, command.getContactCommand()).apply();
             case PADDING -> new Outcome.Done();
             // The format of the entry that carries the command is what raises the cluster format.
             case RAISE_FORMAT -> new Outcome.FormatRaised();

@@ -355,6 +355,7 @@ public final class Groups {
         ThreadMarks.left(transaction, taskQueue, clockMs, peer, group);
         if (isChannel(group)) {
             ChannelMentions.passed(transaction, peer, group, untilSequence);
+            Contacts.unsubscribe(transaction, peer, group);
         }
         // Record even a membership that covers no messages, because it shows that the peer was a participant.
         transaction.put(

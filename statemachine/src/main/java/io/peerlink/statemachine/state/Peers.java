@@ -2,6 +2,7 @@ package io.peerlink.statemachine.state;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Empty;
+import io.peerlink.state.v1.ContactRecord;
 import io.peerlink.state.v1.CursorRecord;
 import io.peerlink.state.v1.InvitationRecord;
 import io.peerlink.state.v1.NameKind;
@@ -86,9 +87,11 @@ public final class Peers {
      */
     public ByteString erase(String name) {
         ByteString unlock = existing(name).getUnlock();
+        Contacts.forget(transaction, name);
         store(
                 name,
                 changed(name, ByteString.EMPTY)
+                        .clearHasContact()
                         .setErased(true)
                         .setPresenceHidden(true)
                         .clearBackEndOf()
@@ -200,10 +203,11 @@ public final class Peers {
         return before.getUnlock();
     }
 
-    /** Returns the peer's record with a new key. Also revokes the published encryption key, all tokens, the sign-in links and the webhooks, which the old key authorized. */
+    /** Returns the peer's record with a new key. Also revokes the published encryption key, all tokens, the sign-in links, the email address and the webhooks, which the old key authorized. */
     private PeerRecord.Builder changed(String name, ByteString publicKey) {
         tokens.removeIf(name, _ -> true);
         links.removeIf(name, _ -> true);
+        Contacts.deleteAddress(transaction, name);
         PeerRecord.Builder record = existing(name);
         webhooks.remove(name);
         webhooks.endAuthorityOfBackEnd(name, record.getBackEndOf());
@@ -253,6 +257,14 @@ public final class Peers {
                 name,
                 record.clearRevokedTokens()
                         .addAllRevokedTokens(ids.subList(Math.max(0, ids.size() - REVOKED_TOKENS_MAX), ids.size())));
+    }
+
+    /** Stores the peer's row in CONTACTS. */
+    public void putContact(String name, ContactRecord.Builder contact) {
+        if (!existing(name).getHasContact()) {
+            store(name, existing(name).setHasContact(true));
+        }
+        transaction.put(Tables.CONTACTS, KeyCodec.name(name), contact.build());
     }
 
     public void markDerived(String name) {

@@ -1,10 +1,12 @@
 package io.peerlink.statemachine.state;
 
 import com.google.protobuf.Empty;
+import io.peerlink.state.v1.AddressRecord;
 import io.peerlink.state.v1.AppliedRecord;
 import io.peerlink.state.v1.BanRecord;
 import io.peerlink.state.v1.ChangeRecord;
 import io.peerlink.state.v1.ChangedMessageRecord;
+import io.peerlink.state.v1.ContactRecord;
 import io.peerlink.state.v1.ConversationRecord;
 import io.peerlink.state.v1.CursorRecord;
 import io.peerlink.state.v1.DueRecord;
@@ -32,6 +34,7 @@ import io.peerlink.state.v1.MessageRun;
 import io.peerlink.state.v1.MuteRecord;
 import io.peerlink.state.v1.NameRecord;
 import io.peerlink.state.v1.NameSecretsRecord;
+import io.peerlink.state.v1.NotificationKeysRecord;
 import io.peerlink.state.v1.NotifiedRecord;
 import io.peerlink.state.v1.OrderKeyRecord;
 import io.peerlink.state.v1.OutcomeRecord;
@@ -169,6 +172,13 @@ public final class Tables {
     public static final Table<Empty> LARGEST_GROUPS = new Table<>(ColumnFamily.LARGEST_GROUPS, Empty.parser());
     public static final Table<NameSecretsRecord> NAME_SECRETS =
             new Table<>(ColumnFamily.NAME_SECRETS, NameSecretsRecord.parser());
+
+    public static final Table<ContactRecord> CONTACTS = new Table<>(ColumnFamily.CONTACTS, ContactRecord.parser());
+    public static final Table<AddressRecord> ADDRESSES = new Table<>(ColumnFamily.ADDRESSES, AddressRecord.parser());
+    public static final Table<Empty> CHANNEL_SUBSCRIBERS =
+            new Table<>(ColumnFamily.CHANNEL_SUBSCRIBERS, Empty.parser());
+    public static final Table<NotificationKeysRecord> NOTIFICATION_KEYS =
+            new Table<>(ColumnFamily.NOTIFICATION_KEYS, NotificationKeysRecord.parser());
 
     private static final byte[] APPLIED_KEY = KeyCodec.name("applied");
 

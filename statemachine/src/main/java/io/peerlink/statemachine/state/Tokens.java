@@ -3,6 +3,7 @@ package io.peerlink.statemachine.state;
 import com.google.protobuf.ByteString;
 import io.peerlink.log.v1.RegisterPeer;
 import io.peerlink.log.v1.TokenGrant;
+import io.peerlink.state.v1.PushSubscription;
 import io.peerlink.state.v1.SignInOrigin;
 import io.peerlink.state.v1.TokenRecord;
 import io.peerlink.statemachine.Outcome;
@@ -12,8 +13,12 @@ import io.peerlink.statemachine.store.Rows;
 import io.peerlink.statemachine.store.Transaction;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Objects;
+import java.util.SequencedMap;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** The API tokens of all peers, stored by their hashes. An instance belongs to the apply thread. */
@@ -130,6 +135,28 @@ public final class Tokens {
         transaction.put(Tables.TOKENS, key(peer, grant.getHash()), record);
         changed = true;
         return view(grant.getHash(), record);
+    }
+
+    /** Returns the push subscriptions of the peer's sign-ins that have not expired, by the hash of the token. */
+    public static SequencedMap<ByteString, PushSubscription> subscriptions(Rows rows, String peer, long nowMs) {
+        byte[] prefix = KeyCodec.prefix(peer);
+        SequencedMap<ByteString, PushSubscription> found = new LinkedHashMap<>();
+        rows.scan(Tables.TOKENS, prefix, KeyCodec.endOf(prefix), row -> {
+            if (row.value().hasPush() && row.value().getExpiresAtMs() > nowMs) {
+                found.put(
+                        ByteString.copyFrom(row.key()).substring(prefix.length),
+                        row.value().getPush());
+            }
+            return true;
+        });
+        return found;
+    }
+
+    /** Changes an existing token in a way that ends no access. */
+    public void update(String peer, ByteString hash, UnaryOperator<TokenRecord.Builder> change) {
+        TokenRecord record = Objects.requireNonNull(transaction.get(Tables.TOKENS, key(peer, hash)));
+        transaction.put(
+                Tables.TOKENS, key(peer, hash), change.apply(record.toBuilder()).build());
     }
 
     /** Deletes the peer's tokens that match, and returns the others. */

@@ -165,7 +165,15 @@ public enum ColumnFamily {
     // inverted member count, group -> empty: like PUBLIC_GROUPS, the largest first
     LARGEST_GROUPS(77),
     // issuer -> NameSecretsRecord
-    NAME_SECRETS(78);
+    NAME_SECRETS(78),
+    // peer -> ContactRecord
+    CONTACTS(79),
+    // SHA-256 of an issuer and an email address -> AddressRecord
+    ADDRESSES(80),
+    // channel |0| peer -> empty: the members who get a push for every message
+    CHANNEL_SUBSCRIBERS(81),
+    // "keys" -> NotificationKeysRecord
+    NOTIFICATION_KEYS(82);
 
     private static final int LAST_OF_BASELINE = 22;
 

@@ -67,6 +67,7 @@ final class DigestReader {
             case ENDED_LEASES, FEED, IMPORT_MARKS, LABELS, CHANNEL_MENTIONS -> true;
             case THREADS, UNREAD_THREADS, THREAD_LISTS, THREAD_MARKS, SIGN_IN_LINKS -> true;
             case EARLIER_FOLLOWERS, LARGEST_GROUPS, NAME_SECRETS -> true;
+            case CONTACTS, ADDRESSES, CHANNEL_SUBSCRIBERS, NOTIFICATION_KEYS -> true;
         };
     }
 }

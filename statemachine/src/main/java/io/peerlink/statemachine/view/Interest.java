@@ -5,7 +5,7 @@ import io.peerlink.statemachine.state.Mutes;
 import io.peerlink.statemachine.state.Peers;
 import io.peerlink.statemachine.store.Rows;
 
-/** The messages of a conversation about which a webhook may notify a peer. */
+/** The messages of a conversation about which a peer may be notified. */
 enum Interest {
     EVERYTHING,
     MENTIONS,

@@ -1,5 +1,7 @@
 package io.peerlink.statemachine.view;
 
+import io.peerlink.state.v1.ContactRecord;
+import io.peerlink.state.v1.ConversationRecord;
 import io.peerlink.state.v1.NotifiedRecord;
 import io.peerlink.statemachine.WebhookView;
 import io.peerlink.statemachine.WebhookView.NotifyStep;
@@ -21,10 +23,11 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.LongStream;
 
 /**
- * Finds the next channel to report for one peer. It is that of the oldest unread mention that has not been reported, or for a webhook with
- * threads, that of such a reply. The report also covers the channel's younger ones. An instance serves one call.
+ * Finds the next channel to report for one peer. It is that of the oldest unread mention that has not been reported, or as the criteria
+ * say, that of such a reply or message. The report also covers the channel's younger ones. An instance serves one call.
  */
 final class MentionPlanner {
     private static final int MESSAGES_MAX = 200;
@@ -33,34 +36,36 @@ final class MentionPlanner {
 
     private final Rows rows;
     private final MessageReader messages;
-    private final WebhookView.Webhook webhook;
+    private final Criteria criteria;
     private final String peer;
     private final SortedMap<String, Long> reported = new TreeMap<>();
+    private final SortedMap<String, Long> subscribedAfter = new TreeMap<>();
 
     /** A channel's next mentions and replies that were not reported, and the time of the first. */
     private record Pending(String channel, UnreadReplies replies, List<Long> sequences, long sentAtMs) {}
 
-    MentionPlanner(Rows rows, MessageReader messages, WebhookView.Webhook webhook, String peer) {
+    MentionPlanner(Rows rows, MessageReader messages, Criteria criteria, String peer) {
         this.rows = rows;
         this.messages = messages;
-        this.webhook = webhook;
+        this.criteria = criteria;
         this.peer = peer;
     }
 
     NotifyStep plan(long nowMs) {
         SortedMap<String, Long> lastSequences = ChannelMentions.of(rows, peer);
-        for (String channel : webhook.threads() ? UnreadReplies.conversations(rows, peer) : List.<String>of()) {
+        for (String channel : criteria.threads() ? UnreadReplies.conversations(rows, peer) : List.<String>of()) {
             if (Groups.isChannel(rows, channel)) {
-                lastSequences.put(
-                        channel,
-                        Objects.requireNonNull(rows.get(Tables.CONVERSATIONS, KeyCodec.name(channel)))
-                                .getLastSequence());
+                lastSequences.put(channel, lastSequence(channel));
             }
+        }
+        for (ContactRecord.Channel channel : criteria.channels()) {
+            subscribedAfter.put(channel.getName(), channel.getAfterSequence());
+            lastSequences.put(channel.getName(), lastSequence(channel.getName()));
         }
         if (lastSequences.isEmpty()) {
             return new NotifyStep.Idle();
         }
-        NotifiedRecord before = NotificationPlanner.notified(rows, peer, webhook.owner());
+        NotifiedRecord before = criteria.position();
         before.getChannelsList().stream()
                 .filter(channel -> lastSequences.containsKey(channel.getConversation()))
                 .forEach(channel -> reported.put(channel.getConversation(), channel.getUpToSequence()));
@@ -71,16 +76,21 @@ final class MentionPlanner {
                 .orElseGet(NotifyStep.Idle::new);
     }
 
+    private long lastSequence(String channel) {
+        ConversationRecord record = rows.get(Tables.CONVERSATIONS, KeyCodec.name(channel));
+        return record == null ? 0 : record.getLastSequence();
+    }
+
     private Optional<Pending> pending(String channel, long last) {
         long after = reported.getOrDefault(channel, 0L);
-        if (after >= last) {
+        if (after >= last || criteria.held().contains(channel)) {
             return Optional.empty();
         }
         UnreadReplies replies = new UnreadReplies(rows, messages, channel, peer);
         Interval range = new Interval(Math.max(after, replies.readUpTo()) + 1, last)
                 .clip(Floors.of(rows, channel, 1), Interval.OPEN);
         TreeSet<Long> sequences = new TreeSet<>(LabelIndex.find(rows, channel, peer, range, MESSAGES_MAX));
-        if (webhook.threads() && !range.isEmpty()) {
+        if (criteria.threads() && !range.isEmpty()) {
             byte[] prefix = KeyCodec.prefix(peer, channel);
             for (var row : rows.page(Tables.UNREAD_THREADS, prefix, KeyCodec.endOf(prefix), THREADS_MAX)) {
                 ThreadId thread = ThreadId.of(Tables.UNREAD_THREADS, row.key());
@@ -90,6 +100,14 @@ final class MentionPlanner {
                     sequences.addAll(thread.replies(rows, range.clip(mark + 1, Interval.OPEN), MESSAGES_MAX));
                 }
             }
+        }
+        Long subscribed = subscribedAfter.get(channel);
+        if (subscribed != null && !range.isEmpty()) {
+            long first = Math.max(range.first(), Math.max(subscribed, Marks.READ.watermark(rows, channel, peer)) + 1);
+            LongStream.rangeClosed(first, last)
+                    .limit(MESSAGES_MAX)
+                    .filter(sequence -> messages.find(channel, sequence) != null)
+                    .forEach(sequences::add);
         }
         return sequences.isEmpty()
                 ? Optional.empty()
@@ -102,21 +120,20 @@ final class MentionPlanner {
 
     private NotifyStep step(Pending oldest, NotifiedRecord before, long nowMs) {
         String channel = oldest.channel();
-        boolean isBacklog = oldest.sentAtMs() < webhook.createdAtMs();
-        if (!isBacklog && oldest.sentAtMs() + webhook.notifyAfterMs() > nowMs) {
-            return new NotifyStep.Wait(oldest.sentAtMs() + webhook.notifyAfterMs());
+        boolean isBacklog = oldest.sentAtMs() < criteria.sinceMs();
+        if (!isBacklog && oldest.sentAtMs() + criteria.afterMs() > nowMs) {
+            return new NotifyStep.Wait(oldest.sentAtMs() + criteria.afterMs());
         }
-        // A new webhook does not report the messages from before it existed.
         List<Long> found = oldest.sequences().stream()
-                .takeWhile(sequence -> !isBacklog || sentAtMs(channel, sequence) < webhook.createdAtMs())
+                .takeWhile(sequence -> !isBacklog || sentAtMs(channel, sequence) < criteria.sinceMs())
                 .toList();
         Interest interest = isBacklog ? Interest.NOTHING : Interest.of(rows, peer, channel, nowMs);
         long readMark = Marks.READ.watermark(rows, channel, peer);
         Predicate<Long> isMention = sequence -> oldest.replies().mentionsPeer(find(channel, sequence), sequence);
         Predicate<Long> isWanted = sequence -> interest != Interest.NOTHING
                 && oldest.replies().counts(find(channel, sequence), sequence)
-                && oldest.replies().awaitsPost(find(channel, sequence), sequence, readMark, webhook.threads())
-                && (interest == Interest.EVERYTHING || isMention.test(sequence));
+                && oldest.replies().awaitsPost(find(channel, sequence), sequence, readMark, criteria.threads())
+                && (isMention.test(sequence) || (interest == Interest.EVERYTHING && isFollowed(oldest, sequence)));
         // The first wanted message may be due later than those in front of it.
         List<Long> passed = isWanted.test(found.get(0))
                 ? found
@@ -139,6 +156,15 @@ final class MentionPlanner {
                 oldest.sentAtMs(),
                 wanted.stream().anyMatch(isMention));
         return new NotifyStep.Report(Optional.of(post), position.build());
+    }
+
+    /** A subscription covers neither imported messages nor the threads that the peer does not follow. */
+    private boolean isFollowed(Pending pending, long sequence) {
+        MessageReader.Found found = find(pending.channel(), sequence);
+        long root = found.labels(sequence).getThread();
+        return root == 0
+                ? !found.view(sequence).imported()
+                : pending.replies().markOf(root).isPresent();
     }
 
     private long sentAtMs(String channel, long sequence) {

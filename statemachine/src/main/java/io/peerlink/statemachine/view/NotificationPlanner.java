@@ -39,7 +39,7 @@ final class NotificationPlanner {
 
     private final Rows rows;
     private final MessageReader messages;
-    private final WebhookView.Webhook webhook;
+    private final Criteria criteria;
     private final String peer;
     private final SortedMap<String, Long> reported = new TreeMap<>();
     private final List<Pending> pending = new ArrayList<>();
@@ -55,10 +55,10 @@ final class NotificationPlanner {
     /** Consecutive unreported messages of one sender, and the inbox sequence of the first. */
     private record Pending(long inboxSequence, String conversation, String sender, Interval range) {}
 
-    NotificationPlanner(Rows rows, MessageReader messages, WebhookView.Webhook webhook, String peer) {
+    NotificationPlanner(Rows rows, MessageReader messages, Criteria criteria, String peer) {
         this.rows = rows;
         this.messages = messages;
-        this.webhook = webhook;
+        this.criteria = criteria;
         this.peer = peer;
     }
 
@@ -66,30 +66,33 @@ final class NotificationPlanner {
         CursorRecord cursor = rows.get(Tables.CURSORS, KeyCodec.name(peer));
         if (cursor == null
                 || cursor.getClosed()
-                || (cursor.getHead() == cursor.getConfirmed() && !webhook.untilRead())) {
+                || (cursor.getHead() == cursor.getConfirmed() && !criteria.untilRead())) {
             return new WebhookView.NotifyStep.Idle();
         }
-        before = notified(rows, peer, webhook.owner());
+        before = criteria.position();
         before.getAheadList().forEach(ahead -> reported.put(ahead.getConversation(), ahead.getUpToSequence()));
         read(
-                webhook.untilRead()
+                criteria.untilRead()
                         ? beforeStored(before.getInboxSequence(), cursor.getHead())
                         : Math.max(cursor.getConfirmed(), before.getInboxSequence()),
                 cursor.getHead());
-        while (!pending.isEmpty()) {
-            Pending first = pending.get(0);
+        for (Pending first : List.copyOf(pending)) {
+            if (criteria.held().contains(first.conversation())) {
+                continue;
+            }
             MessageReader.Found found =
                     messages.find(first.conversation(), first.range().first());
-            // A new webhook does not report the backlog from before it existed.
-            if (found != null && found.run().sentAtMs() >= webhook.createdAtMs()) {
-                long dueMs = found.run().sentAtMs() + webhook.notifyAfterMs();
+            if (found != null && found.run().sentAtMs() >= criteria.sinceMs()) {
+                long dueMs = found.run().sentAtMs() + criteria.afterMs();
                 return dueMs > nowMs
                         ? new WebhookView.NotifyStep.Wait(dueMs)
                         : report(first, found.run().sentAtMs(), nowMs);
             }
-            pending.remove(0);
+            pending.remove(first);
         }
-        return readUpTo < cursor.getHead() || (webhook.untilRead() && spans >= REREAD_SPANS_MAX)
+        // A held conversation can keep the position where it is.
+        boolean skips = readUpTo < cursor.getHead() || (criteria.untilRead() && spans >= REREAD_SPANS_MAX);
+        return skips && (pending.isEmpty() || !position().equals(before))
                 ? new WebhookView.NotifyStep.Report(Optional.empty(), position())
                 : new WebhookView.NotifyStep.Idle();
     }
@@ -127,7 +130,7 @@ final class NotificationPlanner {
                 // A reply is alone in its span.
                 if (!span.retracted()
                         && !part.isEmpty()
-                        && replies.awaitsPost(found, part.last(), readMark, webhook.threads())) {
+                        && replies.awaitsPost(found, part.last(), readMark, criteria.threads())) {
                     unread.add(part.last() > readMark ? part.clip(readMark + 1, Interval.OPEN) : part);
                 }
             }
@@ -148,7 +151,7 @@ final class NotificationPlanner {
             String conversation = run.getConversation();
             long first = Math.max(run.getFirstSequence(), reported.getOrDefault(conversation, 0L) + 1);
             for (Interval open : ended.pending(conversation, first, run.getFirstSequence() + run.getCount() - 1)) {
-                for (Interval range : webhook.untilRead() ? unread(conversation, open) : List.of(open)) {
+                for (Interval range : criteria.untilRead() ? unread(conversation, open) : List.of(open)) {
                     pending.add(new Pending(
                             at + range.first() - run.getFirstSequence(), conversation, run.getSender(), range));
                 }

@@ -92,7 +92,7 @@ final class SnapshotSignInView implements SignInView {
         }
     }
 
-    private static <V extends MessageLite, T> Page<T> page(
+    static <V extends MessageLite, T> Page<T> page(
             Rows rows, Table<V> table, byte[] from, byte[] end, int max, Function<Row<V>, Optional<T>> select) {
         List<T> entries = new ArrayList<>();
         int[] scanned = {0};

@@ -5,6 +5,7 @@ import io.peerlink.state.v1.NameKind;
 import io.peerlink.statemachine.BodyLimit;
 import io.peerlink.statemachine.ChannelView;
 import io.peerlink.statemachine.ChatView;
+import io.peerlink.statemachine.ContactView;
 import io.peerlink.statemachine.EndingView;
 import io.peerlink.statemachine.ErasureView;
 import io.peerlink.statemachine.FeedView;
@@ -333,6 +334,11 @@ public final class SnapshotStateView implements StateView {
     @Override
     public ChatView chat() {
         return new SnapshotChatView(store, runs);
+    }
+
+    @Override
+    public ContactView contacts() {
+        return new SnapshotContactView(store, runs);
     }
 
     @Override

@@ -15,6 +15,7 @@ import io.peerlink.statemachine.store.Rows;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** Reads webhooks. Each call uses its own snapshot. Thread-safe. */
 final class SnapshotWebhookView implements WebhookView {
@@ -115,17 +116,28 @@ final class SnapshotWebhookView implements WebhookView {
     @Override
     public NotifyStep nextNotification(Webhook webhook, String peer, long nowMs) {
         try (ReadSnapshot rows = store.snapshot()) {
-            MessageReader messages = new MessageReader(rows, runs);
-            NotifyStep mentions = new MentionPlanner(rows, messages, webhook, peer).plan(nowMs);
-            if (mentions instanceof NotifyStep.Report) {
-                return mentions;
-            }
-            NotifyStep inbox = new NotificationPlanner(rows, messages, webhook, peer).plan(nowMs);
-            boolean mentionIsNext = inbox instanceof NotifyStep.Idle
-                    || (inbox instanceof NotifyStep.Wait one
-                            && mentions instanceof NotifyStep.Wait other
-                            && other.untilMs() < one.untilMs());
-            return mentionIsNext ? mentions : inbox;
+            Criteria criteria = new Criteria(
+                    webhook.createdAtMs(),
+                    webhook.notifyAfterMs(),
+                    webhook.untilRead(),
+                    webhook.threads(),
+                    List.of(),
+                    Set.of(),
+                    NotificationPlanner.notified(rows, peer, webhook.owner()));
+            return nextStep(rows, new MessageReader(rows, runs), criteria, peer, nowMs);
         }
+    }
+
+    static NotifyStep nextStep(Rows rows, MessageReader messages, Criteria criteria, String peer, long nowMs) {
+        NotifyStep mentions = new MentionPlanner(rows, messages, criteria, peer).plan(nowMs);
+        if (mentions instanceof NotifyStep.Report) {
+            return mentions;
+        }
+        NotifyStep inbox = new NotificationPlanner(rows, messages, criteria, peer).plan(nowMs);
+        boolean mentionIsNext = inbox instanceof NotifyStep.Idle
+                || (inbox instanceof NotifyStep.Wait one
+                        && mentions instanceof NotifyStep.Wait other
+                        && other.untilMs() < one.untilMs());
+        return mentionIsNext ? mentions : inbox;
     }
 }

@@ -54,14 +54,16 @@ final class PersonalDataIT {
             PutImportMarksRequest.issuer ImportKey.name ImportKey.member Send.mentions Watch.channels ImportBlocksRequest.issuer
             ImportBlocksRequest.subject ImportBlocksRequest.blocked PutGroupRequest.pair_users SetFollowingRequest.conversation
             EndSignInsRequest.id SignInRequest.Code.issuer SignInRequest.Code.iss ImportRestrictionsRequest.issuer
-            ImportRestrictionsRequest.group ImportRestrictionsRequest.former_readers NameSecrets.issuer""";
+            ImportRestrictionsRequest.group ImportRestrictionsRequest.former_readers NameSecrets.issuer
+            SetChannelSubscriptionRequest.channel QuietHours.zone RequestSignInMailRequest.issuer""";
 
     /** The router accepts these only if they verify, or they are random secrets of an issuer. */
     private static final String CREDENTIALS = """
             Attach.invite_code Attach.public_key Attach.signature Attach.token RegisterRequest.invite_code
             RotateKeyRequest.new_public_key RotateKeyRequest.new_signature RotateKeyRequest.old_public_key
             RotateKeyRequest.old_signature SignInRequest.link SignInRequest.Code.code SignInRequest.Code.verifier
-            SignInRequest.Code.redirect_uri SignInRequest.Code.invitation NameSecrets.secrets""";
+            SignInRequest.Code.redirect_uri SignInRequest.Code.invitation NameSecrets.secrets SetAddressRequest.code
+            UnsubscribeRequest.code SetPushSubscriptionRequest.p256dh SetPushSubscriptionRequest.auth""";
 
     private enum Treatment {
         /** The export has it, and an erasure removes it. */
@@ -84,7 +86,9 @@ final class PersonalDataIT {
             .with("tick = 200ms")
             .with("development = true")
             .with("webhooks.allow = [\"http://127.0.0.1:9\"]")
-            .with(SHOP.config("sign-in {}"));
+            .with("push.allow = [\"http://127.0.0.1:9\"]")
+            .with("mail { host = localhost, port = 9, from = \"chat@example.com\", url = \"http://localhost\" }")
+            .with(SHOP.config("sign-in { mail = true }"));
 
     private final WebClient web = WebClient.of(CLUSTER.leader());
     private final Map<String, Marker> markers = new LinkedHashMap<>();
@@ -98,15 +102,15 @@ final class PersonalDataIT {
         writeGroups(writer, other);
         writeManagedGroups(writer);
         String newUser = signIn();
-        ProcessBuilder export = ShellProcess.prepare(CLUSTER.servers(), home, "export");
-        export.environment().put("PEERLINK_TOKEN", writer.token());
-        String exported =
-                CommandResult.run(export, home, new byte[0]).assertStatus(0).output();
+        WebClient reachable = writeContact(writer);
+        String exported = export(writer, home) + export(reachable, home);
         Map<String, List<String>> storedBefore = storedMarkers();
 
-        web.put("/v1/cluster/erasures/" + newUser, "{}").expect(202);
-        await().until(() ->
-                !web.get("/v1/cluster/erasures/" + newUser).text("state").equals("HIDDEN"));
+        for (String user : List.of(newUser, reachable.get("/v1/me").text("name"))) {
+            web.put("/v1/cluster/erasures/" + user, "{}").expect(202);
+            await().until(() ->
+                    !web.get("/v1/cluster/erasures/" + user).text("state").equals("HIDDEN"));
+        }
         web.put("/v1/cluster/erasures/writer", "{'now':true}").expect(202);
         await().pollInterval(Duration.ofMillis(200))
                 .until(() ->
@@ -128,6 +132,12 @@ final class PersonalDataIT {
             });
             softly.assertThat(textFields()).as("the protocol's text fields").isEqualTo(classifiedFields());
         });
+    }
+
+    private static String export(WebClient peer, Path home) throws Exception {
+        ProcessBuilder export = ShellProcess.prepare(CLUSTER.servers(), home, "export");
+        export.environment().put("PEERLINK_TOKEN", peer.token());
+        return CommandResult.run(export, home, new byte[0]).assertStatus(0).output();
     }
 
     private String marker(String field, Treatment treatment) {
@@ -209,6 +219,37 @@ final class PersonalDataIT {
         return web.request("POST", "/v1/sign-ins", request, "Idempotency-Key", key)
                 .expect(201)
                 .text("name");
+    }
+
+    /** Returns a user with an address and a push subscription. Its name derives from the address, which therefore needs no code. */
+    private WebClient writeContact(WebClient backEnd) {
+        String address = personal("SetAddressRequest.address") + "@example.com";
+        String name = backEnd.put("/v1/issuers/shop/users/" + address, "{}")
+                .expect(200)
+                .text("name");
+        String link = web.post("/v1/sign-in-links", "{'issuer':'shop','subjects':['" + name + "']}")
+                .column("links", "secret")
+                .getFirst();
+        WebClient user = web.as(
+                web.post("/v1/sign-ins", "{'link':'" + link + "'}").expect(201).text("token"));
+        user.put("/v1/me/address", "{'address':'" + address + "'}").expect(200);
+        // Any point of the curve serves as the device's key.
+        String key = user.get("/v1/me/notifications").text("push_key");
+        user.put(
+                        "/v1/me/push",
+                        "{'endpoint':'http://127.0.0.1:9/%s','app_url':'http://localhost/%s','p256dh':'%s','auth':'%s'}"
+                                .formatted(
+                                        marker("SetPushSubscriptionRequest.endpoint", Treatment.ERASED),
+                                        marker("SetPushSubscriptionRequest.app_url", Treatment.ERASED),
+                                        key,
+                                        "A".repeat(22)))
+                .expect(200);
+        web.post(
+                        "/v1/sign-ins/mail",
+                        "{'issuer':'shop','address':'%s@example.com'}"
+                                .formatted(marker("RequestSignInMailRequest.address", Treatment.NEVER_STORED)))
+                .expect(202);
+        return user;
     }
 
     /** Sends a message that has a marker in each of its fields. */

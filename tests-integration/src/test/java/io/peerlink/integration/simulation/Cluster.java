@@ -2,6 +2,7 @@ package io.peerlink.integration.simulation;
 
 import io.peerlink.integration.simulation.RaftModel.Entry;
 import io.peerlink.server.config.ConfigLoader;
+import io.peerlink.server.config.NotificationConfig;
 import io.peerlink.server.config.Retention;
 import io.peerlink.server.config.ServerConfig;
 import io.peerlink.server.config.ServerConfig.HostPort;
@@ -110,6 +111,7 @@ final class Cluster {
                             Duration.ofMinutes(30),
                             Set.of()),
                     ConfigLoader.load(Optional.empty(), Map.of()).webhooks(),
+                    new NotificationConfig(List.of(), Optional.empty()),
                     ConfigLoader.load(Optional.empty(), Map.of()).backups(),
                     false,
                     false,

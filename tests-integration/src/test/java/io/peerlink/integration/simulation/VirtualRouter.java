@@ -101,7 +101,7 @@ final class VirtualRouter {
                 new ClusterSessions(sessions, links, log),
                 new Placement(),
                 signals,
-                new ApiTokens(log, List.of()),
+                new ApiTokens(log, List.of(), (_, _) -> {}),
                 JwtIssuers.none(replica),
                 ClientLimits.of(config, replica),
                 new FreeSpace(Path.of("."), 0),

@@ -243,19 +243,21 @@ final class ArchitectureTest {
                 .that()
                 .resideOutsideOfPackage("io.peerlink.client.encryption..")
                 .and()
-                .doNotHaveFullyQualifiedName("io.peerlink.server.edge.auth.Signatures")
+                .haveNameNotMatching(".*\\.edge\\.(auth\\.Signatures|notification\\.WebPush)")
                 .should()
                 .dependOnClassesThat()
                 .resideInAPackage("com.google.crypto.tink.."));
     }
 
-    /** A router without a JWT issuer never loads these classes, and so never loads Nimbus. */
+    /** A router without a JWT issuer or a push never loads these classes, and so never loads Nimbus. */
     @Test
-    void onlyTheJwtVerifierUsesNimbus() {
+    void onlyTheJwtVerifierAndWebPushUseNimbus() {
         check(noClasses()
                 .that()
                 .haveNameNotMatching(
                         ".*\\.edge\\.auth\\.(JwtVerifier|JwtClaims|JwtKey|JwksCache|ParsedJwt|OpenIdProvider|ProviderClient)")
+                .and()
+                .haveNameNotMatching(".*\\.edge\\.notification\\.WebPush")
                 .should()
                 .dependOnClassesThat()
                 .resideInAPackage("com.nimbusds.."));
@@ -350,7 +352,7 @@ final class ArchitectureTest {
                 .haveNameNotMatching(
                         ".*\\.edge\\.\\w+\\.(\\w+Mapper|Signals|SessionSignals|RemoteActivity|QueueHandler|"
                                 + "QueueAdministration|ScheduleHandler|WithdrawHandler|ErasureHandler|"
-                                + "CommandFuture|TokenHandler|SignIn(Handler|LinkHandler|Grants)|SubmitHandler|InboxHandler|AccessChanges|OperatorChanges|CommandWriter|AttachedSession)(\\$.*)?")
+                                + "CommandFuture|TokenHandler|SignIn(Handler|LinkHandler|Grants)|SubmitHandler|InboxHandler|AccessChanges|OperatorChanges|ContactChanges|CommandWriter|AttachedSession)(\\$.*)?")
                 .should()
                 .dependOnClassesThat()
                 .resideInAPackage("io.peerlink.log.."));

@@ -57,6 +57,14 @@ final class AllLinksOptions {
         return all;
     }
 
+    /** Reads the users to whom {@code --send} mails a link. */
+    AddressBook recipients(Function<List<String>, Map<String, String>> peerNames) {
+        if (addresses == null || file != null) {
+            throw new IllegalArgumentException("--all --send needs --addresses, and takes no --file");
+        }
+        return AddressBook.read(addresses, peerNames);
+    }
+
     void requireConsistent() {
         if (!all && (addresses != null || file != null)) {
             throw new IllegalArgumentException("--addresses and --file need --all");
@@ -144,7 +152,7 @@ final class AllLinksOptions {
         System.err.println("note: created " + count(users, "link") + "; treat each like a password");
         if (addresses == null) {
             System.err.println(
-                    "hint: the column email is empty, because the routers store no addresses; add --addresses FILE"
+                    "hint: the column email is empty, because the routers reveal no addresses; add --addresses FILE"
                             + " with a Slack export, an import file, or one address per line");
         } else if (withoutAddress > 0) {
             System.err.println(

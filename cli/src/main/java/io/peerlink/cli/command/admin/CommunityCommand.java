@@ -11,6 +11,7 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -46,7 +47,8 @@ public final class CommunityCommand implements Runnable {
                             required = true,
                             paramLabel = "URL",
                             description = "the address that members open, such as https://chat.example.com")
-                    String url)
+                    String url,
+            @ArgGroup(exclusive = false) @Nullable MailOptions mail)
             throws IOException {
         CommunityFiles files = files(directory, url);
         files.requireNew();
@@ -54,7 +56,7 @@ public final class CommunityCommand implements Runnable {
                 CommonOptions.of(Objects.requireNonNull(spec)).operators().operator();
         Identity operator =
                 Identity.loadOrCreate(OperatorClients.keyDirectory(), named.isEmpty() ? DEFAULT_OPERATOR : named);
-        files.write(operator);
+        files.write(operator, mail);
         System.out.println("Created the community. Its operator is " + operator.name() + ".");
         warnIfRoot();
         return ExitCode.OK.number();

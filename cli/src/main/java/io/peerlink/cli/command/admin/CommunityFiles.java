@@ -24,6 +24,7 @@ import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Writes a community's directory from the templates in this package's resources. */
 final class CommunityFiles {
@@ -32,6 +33,7 @@ final class CommunityFiles {
     /** These hold none of the community's settings. */
     private static final List<String> RENEWABLE = List.of("Caddyfile", "peerlink.service");
 
+    private static final String MAIL_PASSWORD = "mail-password";
     private static final String DATA = "data";
     private static final String BACKUPS = "backups";
     private static final Pattern PLACEHOLDER = Pattern.compile("@([A-Z_]+)@");
@@ -69,8 +71,18 @@ final class CommunityFiles {
         }
     }
 
-    void write(Identity operator) throws IOException {
+    /** @param mail null without a relay */
+    void write(Identity operator, @Nullable MailOptions mail) throws IOException {
         Map<String, String> values = new HashMap<>(values());
+        values.put("MAIL", mail == null ? "host = \"\"" : mail.settings(MAIL_PASSWORD));
+        values.put("BY_MAIL", Boolean.toString(mail != null));
+        Path password = mail == null ? null : mail.passwordFile();
+        if (password != null) {
+            // The service can read no other directory of its user.
+            byte[] secret = Files.readAllBytes(password);
+            Path copy = Files.createDirectories(directory).resolve(MAIL_PASSWORD);
+            FileReplacement.replace(copy, out -> out.write(secret), OwnerOnly.fileAttributes(copy));
+        }
         values.put("OPERATOR", OperatorEntry.of(operator));
         write(TEMPLATES, values);
     }

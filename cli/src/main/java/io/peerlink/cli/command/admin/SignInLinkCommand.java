@@ -6,15 +6,20 @@ import io.peerlink.cli.options.CommonOptions;
 import io.peerlink.cli.output.OutputFormat;
 import io.peerlink.cli.output.Printer;
 import io.peerlink.cli.output.SignInTables;
+import io.peerlink.cli.transfer.links.AddressBook;
 import io.peerlink.client.ErrorCode;
 import io.peerlink.client.PeerLinkException;
+import io.peerlink.client.admin.ClusterAdmin;
 import io.peerlink.client.admin.SignInLink;
 import io.peerlink.client.admin.SignIns;
+import io.peerlink.text.EmailAddresses;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.Callable;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -32,7 +37,8 @@ import picocli.CommandLine.Spec;
         description = {
             "A link is a single-use bearer credential. Without a subject or --all, it creates a new user.%n",
             "  peerlink admin sign-in-link --issuer community --all \\",
-            "      --url https://chat.example.com --addresses slack.zip --file links.csv"
+            "      --url https://chat.example.com --addresses slack.zip --file links.csv",
+            "  peerlink admin sign-in-link --issuer community --all --addresses slack.zip --send"
         })
 final class SignInLinkCommand implements Callable<Integer> {
     private static final int NEW_USERS_MAX = 1_000;
@@ -43,11 +49,7 @@ final class SignInLinkCommand implements Callable<Integer> {
     @Option(names = "--issuer", required = true, paramLabel = "ISSUER", description = "its name in access.issuers")
     private String issuer = "";
 
-    @Option(
-            names = "--url",
-            required = true,
-            paramLabel = "URL",
-            description = "the page that the links open; without a path, /chat/")
+    @Option(names = "--url", paramLabel = "URL", description = "the page that the links open; without a path, /chat/")
     private String url = "";
 
     @Option(names = "--ttl", paramLabel = "TIME", defaultValue = "7d", description = "validity (default: 7d)")
@@ -58,6 +60,11 @@ final class SignInLinkCommand implements Callable<Integer> {
 
     @Option(names = "--new-users", paramLabel = "N", description = "one link that creates up to N users (1 to 1,000)")
     private @Nullable Integer newUsers;
+
+    @Option(
+            names = "--send",
+            description = "mail the links through the routers' relay; a repeat skips those that were sent")
+    private boolean send;
 
     @Mixin
     private final AllLinksOptions all = new AllLinksOptions();
@@ -70,6 +77,10 @@ final class SignInLinkCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         requireOneForm();
+        if (send) {
+            return mail();
+        }
+        require(!url.isEmpty(), "Missing required option: '--url=URL'");
         SignInPage page = SignInPage.parse(url);
         if (page.exposed()) {
             System.err.println(
@@ -89,6 +100,24 @@ final class SignInLinkCommand implements Callable<Integer> {
             forSubjects(signIns, page, options.printer());
         }
         return ExitCode.OK.number();
+    }
+
+    private int mail() {
+        require(url.isEmpty(), "--send takes no --url, because the links start with the routers' mail.url");
+        require(all.chosen() || !subjects.isEmpty(), "--send needs --all, or email addresses as subjects");
+        require(
+                subjects.stream().allMatch(EmailAddresses::isAddress),
+                "with --send, each SUBJECT must be an email address");
+        CommonOptions options = CommonOptions.of(Objects.requireNonNull(spec));
+        ClusterAdmin admin = options.operators().admin();
+        Function<List<String>, Map<String, String>> peerNames =
+                named -> admin.signIns().peerNames(issuer, named);
+        if (create) {
+            subjects.forEach(subject -> admin.governance().putUser(issuer, subject));
+        }
+        AddressBook book = all.chosen() ? all.recipients(peerNames) : AddressBook.of(subjects, peerNames);
+        return new LinkMailing(options.printer())
+                .send(book, (peer, address) -> admin.signIns().mailLink(issuer, peer, address, ttl));
     }
 
     private void requireOneForm() {

@@ -136,6 +136,7 @@ public final class DoctorCommand implements Callable<Integer> {
             clock(cluster, result.route(), router.routerId());
             retentions(cluster, result.route(), router.routerId());
             backups(cluster, result.route(), router.routerId());
+            notifications(cluster, result.route(), router.routerId());
         }
         leader.ifPresent(leading -> voters(leading.routers(), results));
         same("cluster", clusters, FAIL, "--servers must name routers of one cluster");
@@ -248,6 +249,21 @@ public final class DoctorCommand implements Callable<Integer> {
                             "set " + key + " = " + value + " on this router, or the value that you want now"));
         } catch (PeerLinkException e) {
             add(WARN, "retention", routerId, "does not answer: " + e.code(), "try again");
+        }
+    }
+
+    private void notifications(ClusterClient cluster, String address, String routerId) {
+        try {
+            cluster.notificationFailures(address)
+                    .forEach(
+                            failure -> add(
+                                    WARN,
+                                    "notifications",
+                                    routerId,
+                                    failure,
+                                    "check that this router can connect to other hosts; peerlink config check tests the relay"));
+        } catch (PeerLinkException e) {
+            add(WARN, "notifications", routerId, "does not answer: " + e.code(), "try again");
         }
     }
 

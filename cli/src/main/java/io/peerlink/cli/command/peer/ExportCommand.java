@@ -34,7 +34,7 @@ import picocli.CommandLine.Spec;
         name = "export",
         header = "Write your own data, or an issuer's managed groups, as JSON lines.",
         description = {
-            "Each line has a type: profile, membership, blocked, invitation, token, webhook, scheduled, message,",
+            "Each line has a type: profile, membership, blocked, invitation, token, webhook, contact, scheduled, message,",
             "muted, reacted, schedule_failed, failure_reason or instance_label. Messages are written newest first.",
             "The history covers your direct conversations, your current groups, and what you sent to queues and to",
             "groups that you have left. Sealed messages are decrypted if this machine has the key.",
@@ -84,6 +84,10 @@ public final class ExportCommand implements Callable<Integer> {
                 "the webhook",
                 () -> unless(ErrorCode.UNKNOWN_WEBHOOK, task, client.webhook().status())
                         .ifPresent(out::webhook));
+        ifPermitted(
+                "the email address",
+                () -> unless(ErrorCode.UPGRADE_PENDING, task, client.ownData().contact())
+                        .ifPresent(out::contact));
         ifPermitted(
                 "the pending schedules",
                 () -> forEach(task, cursor -> client.ownData().scheduled(cursor, PAGE_SIZE), out::scheduled));

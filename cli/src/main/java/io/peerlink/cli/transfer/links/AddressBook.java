@@ -19,16 +19,18 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
-/** The email addresses of an issuer's users, by peer name. The routers store no address, so the addresses come from a local file. */
+/** The email addresses of an issuer's users, by peer name. The routers reveal no address, so the addresses come from a local file. */
 public final class AddressBook {
     private static final byte[] ZIP = {'P', 'K', 3, 4};
     /** The signs of a list or a table, which a line with one address does not have. */
@@ -37,12 +39,20 @@ public final class AddressBook {
     private static final int PEEK_BYTES = 1 << 20;
 
     private final Map<String, String> bySubject = new LinkedHashMap<>();
-    private final Map<String, String> byName = new HashMap<>();
+    private final Map<String, String> byName = new LinkedHashMap<>();
 
     private AddressBook() {}
 
     public static AddressBook empty() {
         return new AddressBook();
+    }
+
+    /** Finds the users whose subjects these addresses are. */
+    public static AddressBook of(List<String> addresses, Function<List<String>, Map<String, String>> peerNames) {
+        AddressBook book = new AddressBook();
+        addresses.forEach(book::add);
+        book.resolve(peerNames);
+        return book;
     }
 
     /**
@@ -159,6 +169,21 @@ public final class AddressBook {
 
     private void add(String address) {
         bySubject.putIfAbsent(address, address);
+    }
+
+    /** Returns the addresses by peer name. */
+    public Map<String, String> byPeer() {
+        return Collections.unmodifiableMap(byName);
+    }
+
+    /** Returns the addresses that belong to no user of the issuer. */
+    public List<String> strangers() {
+        Set<String> known =
+                byName.values().stream().map(EmailAddresses::lowerAscii).collect(Collectors.toSet());
+        return bySubject.values().stream()
+                .distinct()
+                .filter(address -> !known.contains(EmailAddresses.lowerAscii(address)))
+                .toList();
     }
 
     public Optional<String> addressOf(String peer) {

@@ -30,7 +30,7 @@ final class CommunityFilesTest {
     void aPathStaysOneValueInEachFile() throws IOException {
         Path directory = scratch.resolve("\"50%\" $x @HOST@");
 
-        files(directory).write(Identity.generate("admin"));
+        files(directory).write(Identity.generate("admin"), null);
 
         assertThat(directory.resolve("router.conf"))
                 .content()

@@ -5,6 +5,7 @@ import io.peerlink.server.backup.ScheduledBackups;
 import io.peerlink.server.cluster.RouterClient;
 import io.peerlink.server.config.OperatorList;
 import io.peerlink.server.config.UnsetRetentions;
+import io.peerlink.server.edge.notification.Notifier;
 import io.peerlink.server.edge.webhook.WebhookDispatcher;
 import io.peerlink.server.identity.DataDirectory;
 import io.peerlink.server.purge.PurgeCoordinator;
@@ -38,5 +39,6 @@ public record ClusterAccess(
         AuditLog audit,
         PurgeCoordinator purges,
         WebhookDispatcher webhooks,
+        Notifier notifier,
         UnsetRetentions unsetRetentions,
         Optional<ScheduledBackups> backups) {}

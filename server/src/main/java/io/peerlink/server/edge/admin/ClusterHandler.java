@@ -134,6 +134,7 @@ public final class ClusterHandler {
                 .values()
                 .forEach((key, value) ->
                         answer.addUnsetRetentionsBuilder().setKey(key).setValue(value));
+        answer.addAllNotificationFailures(cluster.notifier().failures());
         cluster.backups().map(ClusterHandler::status).ifPresent(answer::setBackups);
         if (request.getWithLoad()) {
             answer.setLoad(load(cluster.load().get()));

@@ -269,6 +269,7 @@ public final class OperatorGate {
     /** Formats a request for the audit log. Hashes appear in hex, as on the command line. */
     private static String describe(MessageOrBuilder request) {
         return request.getAllFields().entrySet().stream()
+                .filter(field -> !field.getKey().getOptions().getDebugRedact())
                 .map(field -> field.getKey().getName() + "=" + text(field.getValue()))
                 .collect(Collectors.joining(" "));
     }

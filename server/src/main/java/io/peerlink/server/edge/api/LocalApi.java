@@ -28,6 +28,8 @@ import io.peerlink.server.edge.chat.ChatChanges;
 import io.peerlink.server.edge.chat.ChatHandler;
 import io.peerlink.server.edge.chat.KeptContentType;
 import io.peerlink.server.edge.inbox.InboxHandler;
+import io.peerlink.server.edge.notification.MailHandler;
+import io.peerlink.server.edge.notification.SettingsHandler;
 import io.peerlink.server.edge.protocol.AccessChanges;
 import io.peerlink.server.edge.protocol.FrameMapper;
 import io.peerlink.server.edge.protocol.OperatorChanges;
@@ -197,6 +199,8 @@ public final class LocalApi implements ClientApi, BackupApi {
             query(Operations.REQUEST_BACKUP, new BackupRequests(cluster.backups())::request);
             bindMoves(new MoveHandler(config, writes, reads));
             bindWebhooks(admin, new WebhookHandler(context, writes, reads, cluster.webhooks()));
+            SettingsHandler notifications = new SettingsHandler(cluster.notifier(), writes, reads, context.work());
+            bindNotifications(admin, notifications, new MailHandler(context, cluster.notifier(), notifications, reads));
             bindSignIns(
                     admin, new SignInHandler(context, writes, reads), new SignInLinkHandler(context, writes, reads));
         }
@@ -456,6 +460,23 @@ public final class LocalApi implements ClientApi, BackupApi {
         operator(
                 Operations.LIST_WEBHOOKS,
                 call -> admin.readAs(call, operator -> webhooks.list(call.request(), operator.readOnly())));
+    }
+
+    private void bindNotifications(AdminHandler admin, SettingsHandler settings, MailHandler mail) {
+        peer(Operations.GET_NOTIFICATION_SETTINGS, (caller, request, call) -> settings.get(caller));
+        peer(Operations.UPDATE_NOTIFICATION_SETTINGS, (caller, request, call) -> settings.update(caller, request));
+        peer(Operations.SET_CHANNEL_SUBSCRIPTION, (caller, request, call) -> settings.setChannel(caller, request));
+        peer(Operations.SET_PUSH_SUBSCRIPTION, (caller, request, call) -> settings.subscribe(caller, request));
+        peer(Operations.TEST_PUSH, (caller, request, call) -> settings.test(caller));
+        command(
+                Operations.REPORT_ACTIVITY,
+                (caller, request, call) -> CompletableFuture.completedFuture(settings.reportActivity(caller, request)));
+        peer(Operations.SET_ADDRESS, (caller, request, call) -> mail.setAddress(caller, request));
+        open(
+                Operations.REQUEST_SIGN_IN_MAIL,
+                (request, call) -> CompletableFuture.completedFuture(mail.requestLink(request, call.remote())));
+        open(Operations.UNSUBSCRIBE, (request, call) -> mail.unsubscribe(request));
+        audited(admin, Operations.MAIL_SIGN_IN_LINK, mail::mailLink);
     }
 
     private void bindSignIns(AdminHandler admin, SignInHandler signIns, SignInLinkHandler links) {

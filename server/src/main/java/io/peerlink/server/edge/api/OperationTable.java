@@ -5,6 +5,7 @@ import io.grpc.MethodDescriptor;
 import io.grpc.protobuf.ProtoMethodDescriptorSupplier;
 import io.peerlink.protocol.v1.FormatOptions;
 import io.peerlink.protocol.v1.FormatOptions.OperationTraits;
+import io.peerlink.protocol.v1.NotificationsGrpc;
 import io.peerlink.protocol.v1.WebhooksGrpc;
 import io.peerlink.server.edge.api.Operation.Trait;
 import io.peerlink.statemachine.Formats;
@@ -53,9 +54,11 @@ final class OperationTable {
         return Optional.ofNullable(byMethod.get(method));
     }
 
-    /** The leader audits the operators' calls and holds the state of the webhooks. */
+    /** The leader audits the operators' calls and holds the state of the webhooks and the notifications. */
     private static Trait executedBy(MethodDescriptor<?, ?> method, Access access) {
-        return access == Access.OPERATOR || WebhooksGrpc.SERVICE_NAME.equals(method.getServiceName())
+        return access == Access.OPERATOR
+                        || WebhooksGrpc.SERVICE_NAME.equals(method.getServiceName())
+                        || NotificationsGrpc.SERVICE_NAME.equals(method.getServiceName())
                 ? Trait.LEADER_ONLY
                 : Trait.CURRENT_REPLICA;
     }

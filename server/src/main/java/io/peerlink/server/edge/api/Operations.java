@@ -197,6 +197,26 @@ public final class Operations {
             TABLE.add(InspectionGrpc.getChangeAnyGroupMethod());
     public static final Operation<MessageSelection, GetStatusResponse> RETRACT_ANY_MESSAGE =
             TABLE.add(InspectionGrpc.getRetractAnyMessageMethod());
+    public static final Operation<GetNotificationSettingsRequest, NotificationSettings> GET_NOTIFICATION_SETTINGS =
+            TABLE.add(NotificationsGrpc.getGetNotificationSettingsMethod());
+    public static final Operation<UpdateNotificationSettingsRequest, NotificationSettings> UPDATE_NOTIFICATION_SETTINGS =
+            TABLE.add(NotificationsGrpc.getUpdateNotificationSettingsMethod());
+    public static final Operation<SetChannelSubscriptionRequest, NotificationSettings> SET_CHANNEL_SUBSCRIPTION =
+            TABLE.add(NotificationsGrpc.getSetChannelSubscriptionMethod());
+    public static final Operation<SetPushSubscriptionRequest, NotificationSettings> SET_PUSH_SUBSCRIPTION =
+            TABLE.add(NotificationsGrpc.getSetPushSubscriptionMethod());
+    public static final Operation<TestPushRequest, TestPushResponse> TEST_PUSH =
+            TABLE.add(NotificationsGrpc.getTestPushMethod());
+    public static final Operation<ReportActivityRequest, ReportActivityResponse> REPORT_ACTIVITY =
+            TABLE.add(NotificationsGrpc.getReportActivityMethod());
+    public static final Operation<SetAddressRequest, NotificationSettings> SET_ADDRESS =
+            TABLE.add(NotificationsGrpc.getSetAddressMethod());
+    public static final Operation<RequestSignInMailRequest, RequestSignInMailResponse> REQUEST_SIGN_IN_MAIL =
+            TABLE.add(NotificationsGrpc.getRequestSignInMailMethod());
+    public static final Operation<UnsubscribeRequest, UnsubscribeResponse> UNSUBSCRIBE =
+            TABLE.add(NotificationsGrpc.getUnsubscribeMethod());
+    public static final Operation<MailSignInLinkRequest, MailSignInLinkResponse> MAIL_SIGN_IN_LINK =
+            TABLE.add(NotificationsGrpc.getMailSignInLinkMethod());
     public static final Operation<MessageSelection, GetStatusResponse> CANCEL_MESSAGE =
             TABLE.add(OutboxGrpc.getCancelMessageMethod());
     public static final Operation<MessageSelection, GetStatusResponse> RETRACT_MESSAGE =

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.BiConsumer;
 import java.util.random.RandomGenerator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -32,7 +33,11 @@ public final class ApiTokens {
     /** The scopes of the issuers that sign users in. */
     private final Map<String, Integer> signInScopes;
 
-    public ApiTokens(LinearizableReads state, List<Issuer> issuers) {
+    private final BiConsumer<Principal, StateView.TokenView> onUse;
+
+    /** @param onUse gets each token that is accepted; must not block */
+    public ApiTokens(LinearizableReads state, List<Issuer> issuers, BiConsumer<Principal, StateView.TokenView> onUse) {
+        this.onUse = onUse;
         this.state = state;
         this.signInScopes = issuers.stream()
                 .filter(issuer -> issuer.signIn().isPresent())
@@ -90,9 +95,13 @@ public final class ApiTokens {
         ByteString hash = hash(token);
         return state.find(view -> view.token(peer, hash), work)
                 .thenApply(stored -> stored.filter(found -> !found.hasExpired(nowMs))
-                        .flatMap(found -> scopesOf(found)
-                                .map(scopes -> new Principal(
-                                        peer, scopes, hash, "", ByteString.EMPTY, found.expiresAtMs(), 0))));
+                        .flatMap(found -> scopesOf(found).map(scopes -> accept(peer, scopes, found))));
+    }
+
+    private Principal accept(String peer, int scopes, StateView.TokenView token) {
+        Principal holder = new Principal(peer, scopes, token.hash(), "", ByteString.EMPTY, token.expiresAtMs(), 0);
+        onUse.accept(holder, token);
+        return holder;
     }
 
     /** Returns true if the erasure of its user ended this token's sign-in. It reads the applied state, so never call it on an event loop. */

@@ -21,6 +21,7 @@ import io.peerlink.protocol.v1.ClientFrame;
 import io.peerlink.protocol.v1.ClusterGrpc;
 import io.peerlink.protocol.v1.GroupsGrpc;
 import io.peerlink.protocol.v1.InspectionGrpc;
+import io.peerlink.protocol.v1.NotificationsGrpc;
 import io.peerlink.protocol.v1.OutboxGrpc;
 import io.peerlink.protocol.v1.QueriesGrpc;
 import io.peerlink.protocol.v1.QueuesGrpc;
@@ -71,6 +72,7 @@ public final class GrpcServices {
                         GroupsGrpc.getServiceDescriptor(),
                         BackEndsGrpc.getServiceDescriptor(),
                         WebhooksGrpc.getServiceDescriptor(),
+                        NotificationsGrpc.getServiceDescriptor(),
                         AccountsGrpc.getServiceDescriptor(),
                         ClusterGrpc.getServiceDescriptor(),
                         AdministrationGrpc.getServiceDescriptor(),

@@ -68,7 +68,7 @@ public final class ErrorMapper {
     }
 
     /** Adds the time to wait to an error. A time of 0 leaves it as it is. */
-    static Error retryAfter(Error error, long waitMs) {
+    public static Error retryAfter(Error error, long waitMs) {
         return waitMs == 0
                 ? error
                 : error.toBuilder()
@@ -212,7 +212,10 @@ public final class ErrorMapper {
             case SUSPENDED -> "the user is suspended";
             case BAD_SIGN_IN -> "the link or the code is unknown, used, expired or revoked";
             case ACCOUNT_CLOSED -> "the account is locked or erased, or belongs to someone else";
-            case NOT_A_SIGN_IN -> "only a sign-in can link another device, and this credential is not one";
+            case NOT_A_SIGN_IN -> "only a sign-in can do this, and this credential is not one";
+            case ADDRESS_TAKEN -> "another user has this email address";
+            case TOO_MANY_SUBSCRIBERS ->
+                "too many subscriptions to every message (limits: 100 per user, 1,000 per channel)";
             case UNKNOWN_SIGN_IN -> "there is no such sign-in or link";
             case TOO_MANY_LINKS -> "too many links create new users (limit 100)";
             case ALLOWANCE_USED ->
@@ -304,6 +307,8 @@ public final class ErrorMapper {
                 "ask an operator, who can restore a locked or wrongly bound name with peerlink admin assign";
             case NOT_A_SIGN_IN -> "sign in with a link or through the provider first";
             case UNKNOWN_SIGN_IN -> "list them again; it may have ended";
+            case ADDRESS_TAKEN -> "sign in with that address, or use another one";
+            case TOO_MANY_SUBSCRIBERS -> "end a subscription to another channel, or rely on mentions";
             case TOO_MANY_LINKS -> "revoke some with: peerlink admin revoke-sign-in-link";
             case UNKNOWN_TOKEN -> "list your tokens with: peerlink token ls";
             case IDEMPOTENCY_CONFLICT -> "use a new key for each message";

@@ -183,7 +183,7 @@ public final class SignInMapper {
                 .setMethod(
                         switch (token.origin()) {
                             case ORIGIN_LINK -> SignInMethod.SIGN_IN_METHOD_LINK;
-                            case ORIGIN_DEVICE -> SignInMethod.SIGN_IN_METHOD_DEVICE;
+                            case ORIGIN_DEVICE, ORIGIN_DEVICE_AFTER_LINK -> SignInMethod.SIGN_IN_METHOD_DEVICE;
                             case ORIGIN_PROVIDER -> SignInMethod.SIGN_IN_METHOD_PROVIDER;
                             case ORIGIN_NONE, UNRECOGNIZED -> SignInMethod.SIGN_IN_METHOD_UNSPECIFIED;
                         })

@@ -69,6 +69,7 @@ public final class SignInHandler {
                 .filter(issuer -> issuer.signIn().isPresent())
                 .forEach(issuer -> response.addIssuersBuilder()
                         .setName(issuer.name())
+                        .setMail(config.notifications().signsInByMail(issuer))
                         .setProvider(issuer.provider()
                                 .map(SignInSettings.Provider::label)
                                 .orElse("")));

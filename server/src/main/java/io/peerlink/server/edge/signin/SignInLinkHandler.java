@@ -195,7 +195,8 @@ public final class SignInLinkHandler {
         }
     }
 
-    private static long ttlMs(long requested) {
+    /** Returns the lifetime of an operator's link. */
+    public static long ttlMs(long requested) {
         if (requested != 0 && (requested < TTL_MIN.toMillis() || requested > TTL_MAX.toMillis())) {
             throw new RouterException(
                     ErrorCode.BAD_TTL,

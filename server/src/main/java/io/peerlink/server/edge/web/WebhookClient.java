@@ -23,7 +23,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Sends the posts of webhooks over HTTP/1.1, and trusts the JVM's certificate authorities. It has its own event loop, which starts with the first post. */
+/** Sends pushes and the posts of webhooks over HTTP/1.1, and trusts the JVM's certificate authorities. It has its own event loop, which starts with the first post. */
 public final class WebhookClient implements WebhookTransport, AutoCloseable {
     /** The dispatcher's budget limits the posts. A smaller pool would make the webhooks of one host wait for each other. */
     private static final int CONNECTIONS_PER_HOST = 2_048;

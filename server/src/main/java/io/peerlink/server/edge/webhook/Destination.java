@@ -9,7 +9,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A webhook's URL.
+ * The URL of a webhook or of a push subscription.
  *
  * @param host in lower case; an IPv6 address has brackets
  * @param target the path and the query
@@ -41,7 +41,7 @@ public record Destination(boolean tls, String host, int port, String target) {
         return tls ? 443 : 80;
     }
 
-    String origin() {
+    public String origin() {
         return (tls ? "https://" : "http://") + authority();
     }
 

@@ -7,7 +7,7 @@ import java.net.InetAddress;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Decides which origins a webhook may have, and to which addresses the router may connect for it. Resolves no name. Immutable. */
+/** Decides which origins a webhook or a push service may have, and to which addresses the router may connect for it. Resolves no name. Immutable. */
 final class DestinationPolicy {
     /** The special-purpose ranges of the IANA registries, multicast, and the IPv6 ranges that embed an IPv4 address. */
     private static final List<AddressRange> NOT_PUBLIC = Stream.of(
@@ -35,15 +35,20 @@ final class DestinationPolicy {
     private static final AddressRange GLOBAL_IPV6 = range("2000::/3");
 
     private final List<Destination> listed;
+    private final List<String> suffixes;
     private final boolean anyPublic;
     private final List<AddressRange> privateNetworks;
 
-    DestinationPolicy(ServerConfig.Webhooks config) {
-        this.listed = config.allow().stream()
+    DestinationPolicy(List<String> allow, List<AddressRange> privateNetworks) {
+        this.listed = allow.stream()
                 .flatMap(origin -> Destination.parse(origin).stream())
                 .toList();
-        this.anyPublic = config.allow().contains(ServerConfig.Webhooks.ANY_PUBLIC);
-        this.privateNetworks = config.privateNetworks();
+        this.suffixes = allow.stream()
+                .filter(origin -> origin.startsWith(ServerConfig.Webhooks.ANY_PUBLIC + "."))
+                .map(origin -> origin.substring(ServerConfig.Webhooks.ANY_PUBLIC.length()))
+                .toList();
+        this.anyPublic = allow.contains(ServerConfig.Webhooks.ANY_PUBLIC);
+        this.privateNetworks = privateNetworks;
     }
 
     private static AddressRange range(String text) {
@@ -53,6 +58,7 @@ final class DestinationPolicy {
     /** Returns false if no address of this destination can be allowed. */
     boolean allows(Destination destination) {
         return isListed(destination)
+                || (destination.tls() && suffixes.stream().anyMatch(destination.authority()::endsWith))
                 || (anyPublic
                         && destination.tls()
                         && destination

@@ -18,7 +18,7 @@ public record PostResult(int status, String error, Duration retryAfter) {
         return new PostResult(0, error, Duration.ZERO);
     }
 
-    boolean succeeded() {
+    public boolean succeeded() {
         return error.isEmpty();
     }
 

@@ -15,7 +15,7 @@ public interface WebhookTransport {
     String unconfirmedJson(String peer, WebhookView.Unconfirmed messages);
 
     /**
-     * Posts JSON to the first of the addresses that accepts a connection. It resolves no name and follows no redirect. The future never fails, and completes within the timeout.
+     * Posts a body, which is JSON unless the headers give its type, to the first of the addresses that accepts a connection. It resolves no name and follows no redirect. The future never fails, and completes within the timeout.
      */
     CompletableFuture<PostResult> post(
             Destination destination,

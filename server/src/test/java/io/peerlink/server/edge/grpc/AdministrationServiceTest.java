@@ -32,6 +32,8 @@ import io.peerlink.server.edge.auth.ApiTokens;
 import io.peerlink.server.edge.auth.JwtIssuers;
 import io.peerlink.server.edge.limits.ClientLimits;
 import io.peerlink.server.edge.limits.FreeSpace;
+import io.peerlink.server.edge.notification.Notifier;
+import io.peerlink.server.edge.protocol.ContactChanges;
 import io.peerlink.server.edge.session.EdgeContext;
 import io.peerlink.server.edge.session.LeaderGate;
 import io.peerlink.server.edge.session.Placement;
@@ -39,6 +41,7 @@ import io.peerlink.server.edge.session.SessionRegistry;
 import io.peerlink.server.edge.session.Statuses;
 import io.peerlink.server.edge.signal.Signals;
 import io.peerlink.server.edge.web.WebhookClient;
+import io.peerlink.server.edge.webhook.GuardedPoster;
 import io.peerlink.server.edge.webhook.HostResolver;
 import io.peerlink.server.edge.webhook.WebhookDispatcher;
 import io.peerlink.server.edge.webhook.WebhookSender;
@@ -281,6 +284,14 @@ final class AdministrationServiceTest {
                 audit,
                 purges,
                 webhooks,
+                new Notifier(
+                        config,
+                        GuardedPoster.forPushes(List.of(), HostResolver.system(), new WebhookClient()),
+                        proof,
+                        new ContactChanges(context.batcher()),
+                        context.clock(),
+                        context.random(),
+                        context.work()),
                 new UnsetRetentions(),
                 Optional.empty());
         return new LocalApi(context, cluster);
@@ -301,7 +312,7 @@ final class AdministrationServiceTest {
                 token -> CompletableFuture.completedFuture(Optional.empty()),
                 placement,
                 new Signals(proof, threads, System::currentTimeMillis, Set.of()),
-                new ApiTokens(proof, List.of()),
+                new ApiTokens(proof, List.of(), (_, _) -> {}),
                 JwtIssuers.none(proof),
                 ClientLimits.of(config, proof),
                 new FreeSpace(directory, 0),

@@ -100,7 +100,7 @@ public abstract class EdgeFixture {
             token -> CompletableFuture.completedFuture(Optional.empty()),
             new Placement(),
             new Signals(new NoReads(), Runnable::run, batcher::clockMs, Set.of()),
-            new ApiTokens(registered, List.of()),
+            new ApiTokens(registered, List.of(), (_, _) -> {}),
             JwtIssuers.none(registered),
             new ClientLimits(
                     new PeerQuotas(config.limits(), clock),

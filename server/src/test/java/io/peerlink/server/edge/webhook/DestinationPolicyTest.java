@@ -3,8 +3,6 @@ package io.peerlink.server.edge.webhook;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.peerlink.server.config.AddressRange;
-import io.peerlink.server.config.ServerConfig;
-import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -12,11 +10,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Only evaluates the policy. It opens no connection and resolves no name. */
 final class DestinationPolicyTest {
-    private static final DestinationPolicy POLICY = new DestinationPolicy(new ServerConfig.Webhooks(
+    private static final DestinationPolicy POLICY = new DestinationPolicy(
             List.of("https://*", "http://backend:9000", "http://127.0.0.1:9000", "http://localhost:8000"),
-            List.of(AddressRange.parse("10.0.0.0/8").orElseThrow()),
-            Duration.ofSeconds(1),
-            1));
+            List.of(AddressRange.parse("10.0.0.0/8").orElseThrow()));
 
     private static boolean allows(String url, String address) {
         return POLICY.allows(
@@ -92,5 +88,27 @@ final class DestinationPolicyTest {
             })
     void anAmbiguousUrlIsRefused(String url) {
         assertThat(Destination.parse(url)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "https://web.push.apple.com/x, 17.0.0.1, true",
+        "https://a.b.push.apple.com, 17.0.0.1, true",
+        "https://web.push.apple.com, 10.0.0.1, false",
+        "https://web.push.apple.com, 127.0.0.1, false",
+        "http://web.push.apple.com, 17.0.0.1, false",
+        "https://web.push.apple.com:8443, 17.0.0.1, false",
+        "https://push.apple.com, 17.0.0.1, false",
+        "https://webpush.apple.com, 17.0.0.1, false",
+        "https://web.push.apple.com.example.com, 17.0.0.1, false",
+        "https://example.com/.push.apple.com, 17.0.0.1, false"
+    })
+    void aWildcardCoversOnlyPublicHostsBelowItsName(String url, String address, boolean allowed) {
+        DestinationPolicy policy = new DestinationPolicy(List.of("https://*.push.apple.com"), List.of());
+
+        assertThat(policy.allows(
+                        Destination.parse(url).orElseThrow(),
+                        AddressRange.parseAddress(address).orElseThrow()))
+                .isEqualTo(allowed);
     }
 }

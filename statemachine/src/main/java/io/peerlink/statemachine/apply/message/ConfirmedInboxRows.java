@@ -15,7 +15,7 @@ import java.time.Duration;
 /**
  * The inbox rows that one confirmation leaves below the cursor.
  *
- * <p>They are deleted at once, unless a slower session, a polling client or a webhook that waits for READ may still need them. A later
+ * <p>They are deleted at once, unless a slower session, a polling client, a push, a mail or a webhook that waits for READ may still need them. A later
  * tick then deletes them. Apply thread only.
  */
 public final class ConfirmedInboxRows {
@@ -43,6 +43,7 @@ public final class ConfirmedInboxRows {
                 state.entry().reached(Formats.VERSION_0_4) ? state.peers().findActive(peer) : null;
         return record != null
                 && ((record.getPolledAtMs() > 0 && state.clockMs() - record.getPolledAtMs() < POLLER_MS)
+                        || record.getHasContact()
                         || waitsForRead(state, peer)
                         || (!record.getIssuer().isEmpty()
                                 && waitsForRead(state, WebhookView.owner(peer, record.getIssuer()))));

@@ -13,6 +13,7 @@ import io.peerlink.statemachine.Outcome;
 import io.peerlink.statemachine.Rejection;
 import io.peerlink.statemachine.apply.message.ScheduleRevocation;
 import io.peerlink.statemachine.apply.shared.Names;
+import io.peerlink.statemachine.state.Contacts;
 import io.peerlink.statemachine.state.EntryState;
 import io.peerlink.statemachine.state.Invites;
 import io.peerlink.statemachine.state.SessionLedger;
@@ -77,6 +78,7 @@ public final class AccessApplier {
         if (command.getInvite().size() != Invites.HASH_BYTES) {
             return new Outcome.Refused(Rejection.INVITE_INVALID);
         }
+        Contacts.retireAddress(state, command.getPeer());
         state.invites().remove(state.peers().lock(command.getPeer(), command.getInvite()));
         new ScheduleRevocation(state).ofName(command.getPeer());
         state.report(Effect.AccessEnded.ofPeer(command.getPeer(), 0, Rejection.WRONG_KEY));

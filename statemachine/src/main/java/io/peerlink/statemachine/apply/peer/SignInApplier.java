@@ -13,6 +13,7 @@ import io.peerlink.statemachine.Outcome;
 import io.peerlink.statemachine.Rejection;
 import io.peerlink.statemachine.StateView.TokenView;
 import io.peerlink.statemachine.apply.shared.Callers;
+import io.peerlink.statemachine.state.Contacts;
 import io.peerlink.statemachine.state.Directory;
 import io.peerlink.statemachine.state.EntryState;
 import io.peerlink.statemachine.state.Peers;
@@ -43,6 +44,7 @@ public final class SignInApplier {
             case REVOKE_LINKS -> new SignInLinkApplier(state).revoke(command.getRevokeLinks());
             case SIGN_IN -> signIn(command.getSignIn());
             case END -> end(command.getEnd());
+            case RENEW -> renew(command.getRenew());
             case KIND_NOT_SET -> new Outcome.Refused(Rejection.BAD_REQUEST);
         };
     }
@@ -87,6 +89,8 @@ public final class SignInApplier {
             state.tokens().removeIf(name, token -> token.hasExpired(state.clockMs()));
             tokens.end(name, displaced);
             fillProfile(name, command);
+            // The user has come in without that mailbox, and would not see it in the settings.
+            Contacts.dropUnproved(state.transaction(), name);
         }
         return outcome;
     }
@@ -130,6 +134,11 @@ public final class SignInApplier {
             state.peers().markDerived(user.getName());
         }
         state.signInLinks().use(link);
+        String address = link.record().getAddress();
+        if (!address.isEmpty()
+                && Contacts.of(state.transaction(), owner).getAddress().isEmpty()) {
+            Contacts.assign(state, owner, address, true);
+        }
         ByteString creator = link.record().getCreator();
         // A device link expires no later than its creator.
         return creator.isEmpty()
@@ -149,10 +158,11 @@ public final class SignInApplier {
                 .setPeer(user.getName())
                 .setToken(creator.hash())
                 .build();
+        boolean followsLink = state.entry().reached(Formats.VERSION_0_9) && creator.followsLink();
         return new Outcome.TokenCreated(state.tokens()
                 .addSignIn(
                         limited.build(),
-                        SignInOrigin.ORIGIN_DEVICE,
+                        followsLink ? SignInOrigin.ORIGIN_DEVICE_AFTER_LINK : SignInOrigin.ORIGIN_DEVICE,
                         creator.expiresAtMs(),
                         tokens.lineage(parent, live)));
     }
@@ -180,6 +190,18 @@ public final class SignInApplier {
         }
     }
 
+    private Outcome renew(SignInCommand.Renew command) {
+        Caller caller = command.getCaller();
+        Rejection refusal = Callers.refusal(state, caller);
+        TokenView token = state.tokens().valid(caller.getPeer(), caller.getToken());
+        if (refusal != null || token == null || !token.isSignIn()) {
+            return new Outcome.Refused(refusal == null ? Rejection.NOT_A_SIGN_IN : refusal);
+        }
+        long expiresAtMs = Math.max(token.expiresAtMs(), state.clockMs() + command.getTtlMs());
+        state.tokens().update(caller.getPeer(), token.hash(), record -> record.setExpiresAtMs(expiresAtMs));
+        return new Outcome.Done();
+    }
+
     private Outcome end(SignInCommand.End command) {
         Caller caller = command.getCaller();
         String peer = caller.getPeer();
@@ -198,6 +220,13 @@ public final class SignInApplier {
             return new Outcome.Refused(Rejection.UNKNOWN_SIGN_IN);
         }
         tokens.end(peer, ended);
+        // A thief may have set the address, or may read its mailbox.
+        List<Long> setBy = Contacts.of(state.transaction(), peer).getAddressSetByList();
+        if (command.getAll()
+                && (command.getByOperator()
+                        || (!setBy.isEmpty() && setBy.getFirst() != Tokens.id(caller.getToken())))) {
+            Contacts.retireAddress(state, peer);
+        }
         // These two requests are the response to a theft.
         if (command.getAll() || command.getByOperator()) {
             ended.forEach(token -> tokens.endTraces(caller, Tokens.id(token.hash())));

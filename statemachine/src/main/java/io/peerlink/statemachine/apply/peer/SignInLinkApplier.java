@@ -2,25 +2,34 @@ package io.peerlink.statemachine.apply.peer;
 
 import io.peerlink.log.v1.Caller;
 import io.peerlink.log.v1.SignInCommand;
+import io.peerlink.state.v1.ContactRecord;
 import io.peerlink.state.v1.SignInLinkRecord;
 import io.peerlink.statemachine.Outcome;
 import io.peerlink.statemachine.Rejection;
 import io.peerlink.statemachine.SignInView;
 import io.peerlink.statemachine.StateView.TokenView;
 import io.peerlink.statemachine.apply.shared.Callers;
+import io.peerlink.statemachine.state.Contacts;
 import io.peerlink.statemachine.state.EntryState;
 import io.peerlink.statemachine.state.SignInLinks;
 import io.peerlink.statemachine.state.Tokens;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.Predicate;
 
 /** Creates and revokes sign-in links. */
 final class SignInLinkApplier {
-    /** Operators' links and device links count separately, so that neither kind displaces the other. */
+    /** Each kind of link counts separately. Otherwise a stranger who asks for links by mail could displace an operator's. */
     private static final int LINKS_PER_USER = 10;
 
     private static final int OPEN_LINKS_MAX = 100;
+
+    private enum Kind {
+        OPERATOR,
+        DEVICE,
+        REQUESTED
+    }
 
     private final EntryState state;
     private final SignInLinks links;
@@ -34,6 +43,7 @@ final class SignInLinkApplier {
         SignInLinkRecord record = SignInLinkRecord.newBuilder()
                 .setIssuer(command.getIssuer())
                 .setOperator(command.getOperator())
+                .setAddress(command.getAddress())
                 .setUsesLeft(command.getUses())
                 .setCreatedAtMs(state.clockMs())
                 .setExpiresAtMs(state.clockMs() + command.getTtlMs())
@@ -46,12 +56,23 @@ final class SignInLinkApplier {
                 if (links.of(peer).size() >= OPEN_LINKS_MAX) {
                     return new Outcome.Refused(Rejection.TOO_MANY_LINKS);
                 }
-            } else if (SignInApplier.refusal(state, peer, command.getIssuer()) != null) {
+            } else if (SignInApplier.refusal(state, peer, command.getIssuer()) != null || !mayMail(command, peer)) {
                 continue;
             }
             created.add(add(new SignInLinks.Stored(peer, link.getHash(), record)));
         }
         return new Outcome.LinksCreated(created);
+    }
+
+    /** The user's address may have changed since the router looked it up. */
+    private boolean mayMail(SignInCommand.CreateLinks command, String peer) {
+        if (command.getAddress().isEmpty()) {
+            return true;
+        }
+        ContactRecord contact = Contacts.of(state.transaction(), peer);
+        return command.getOperator().isEmpty()
+                ? Contacts.accepts(state.transaction(), peer, command.getAddress())
+                : contact.getAddress().isEmpty() && !contact.getAddressRetired();
     }
 
     Outcome linkDevice(SignInCommand.LinkDevice command) {
@@ -74,9 +95,8 @@ final class SignInLinkApplier {
 
     private SignInView.Link add(SignInLinks.Stored link) {
         if (!link.peer().isEmpty()) {
-            boolean byOperator = link.record().getCreator().isEmpty();
             links.of(link.peer()).stream()
-                    .filter(other -> other.record().getCreator().isEmpty() == byOperator)
+                    .filter(other -> kind(other) == kind(link))
                     .sorted(Comparator.comparingLong(other -> -other.record().getCreatedAtMs()))
                     .skip(LINKS_PER_USER - 1)
                     .forEach(links::remove);
@@ -85,10 +105,25 @@ final class SignInLinkApplier {
         return link.view();
     }
 
+    private static Kind kind(SignInLinks.Stored link) {
+        SignInLinkRecord record = link.record();
+        if (!record.getCreator().isEmpty()) {
+            return Kind.DEVICE;
+        }
+        return record.getOperator().isEmpty() && !record.getAddress().isEmpty() ? Kind.REQUESTED : Kind.OPERATOR;
+    }
+
     Outcome revoke(SignInCommand.RevokeLinks command) {
         int revoked = 0;
         for (SignInCommand.Link id : command.getLinksList()) {
-            revoked += links.removeIf(id.getPeer(), link -> Tokens.id(link.hash()) == Tokens.id(id.getHash()));
+            String peer = id.getPeer();
+            Predicate<SignInLinks.Stored> isNamed = link -> Tokens.id(link.hash()) == Tokens.id(id.getHash());
+            if (links.of(peer).stream()
+                    .filter(isNamed)
+                    .anyMatch(link -> !link.record().getAddress().isEmpty())) {
+                Contacts.dropUnproved(state.transaction(), peer);
+            }
+            revoked += links.removeIf(peer, isNamed);
         }
         return new Outcome.SignInsEnded(revoked);
     }

@@ -16,6 +16,7 @@ import io.peerlink.statemachine.StateView.TokenView;
 import io.peerlink.statemachine.WebhookView;
 import io.peerlink.statemachine.apply.message.ScheduleRevocation;
 import io.peerlink.statemachine.apply.shared.Callers;
+import io.peerlink.statemachine.state.Contacts;
 import io.peerlink.statemachine.state.EntryState;
 import io.peerlink.statemachine.state.Tokens;
 import java.util.ArrayList;
@@ -126,12 +127,16 @@ public final class TokenApplier {
         return new Outcome.AccessChanged(state.clockMs());
     }
 
-    /** Ends what a leaked token has created: tokens, webhooks and schedules. */
+    /** Ends what a leaked token has created: tokens, webhooks, schedules and an email address. */
     void endTraces(Caller caller, long id) {
         String peer = caller.getPeer();
         List<ByteString> descendants = descendants(caller, id);
         remove(peer, descendants);
         webhookOwners(peer).forEach(owner -> state.webhooks().revoke(owner, peer, id));
+        List<Long> addressSetBy = Contacts.of(state.transaction(), peer).getAddressSetByList();
+        if (addressSetBy.contains(id) && addressSetBy.getFirst() != Tokens.id(caller.getToken())) {
+            Contacts.retireAddress(state, peer);
+        }
         new ScheduleRevocation(state).ofToken(peer, id);
         if (state.entry().reached(Formats.VERSION_0_6)) {
             // What a descendant created after the token had ended may not list that token.

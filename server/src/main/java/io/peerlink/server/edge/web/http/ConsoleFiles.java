@@ -39,12 +39,14 @@ public final class ConsoleFiles {
             "application/manifest+json",
             "map",
             "application/json",
+            "png",
+            "image/png",
             "svg",
             "image/svg+xml");
 
     /** A directory name cannot contain a dot, and nothing is percent-decoded, so no path can leave its root. */
     private static final Pattern ASSET =
-            Pattern.compile("/(?:chat|console)/(?:[\\w-]+/){0,8}[\\w-][\\w.-]*\\.(?:js|css|svg|json|map)");
+            Pattern.compile("/(?:chat|console)/(?:[\\w-]+/){0,8}[\\w-][\\w.-]*\\.(?:js|css|png|svg|json|map)");
 
     /** A content security policy has no syntax for other hosts, such as IPv6 addresses. */
     private static final Pattern POLICY_SOURCE = Pattern.compile("https?://[a-z0-9.-]+(:[0-9]+)?");

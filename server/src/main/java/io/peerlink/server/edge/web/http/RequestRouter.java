@@ -128,7 +128,7 @@ public final class RequestRouter {
                         431,
                         ErrorCode.BAD_REQUEST,
                         "the headers are too large" + limit,
-                        "remove cookies, which the API does not use, or other large headers; or raise the limit");
+                        "remove cookies or other large headers; or raise the limit");
             }
             case TooLongHttpLineException _ ->
                 problem = new Problem(

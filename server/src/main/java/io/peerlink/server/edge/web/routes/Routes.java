@@ -7,6 +7,8 @@ import io.peerlink.server.edge.web.routes.account.AccountRoutes;
 import io.peerlink.server.edge.web.routes.account.BackEndRoutes;
 import io.peerlink.server.edge.web.routes.account.DirectoryRoutes;
 import io.peerlink.server.edge.web.routes.account.ErasureRoutes;
+import io.peerlink.server.edge.web.routes.account.NotificationRoutes;
+import io.peerlink.server.edge.web.routes.account.SignInCookie;
 import io.peerlink.server.edge.web.routes.account.SignInLinkRoutes;
 import io.peerlink.server.edge.web.routes.account.SignInRoutes;
 import io.peerlink.server.edge.web.routes.chat.ChatRoutes;
@@ -78,6 +80,9 @@ public final class Routes {
                         WebhookRoutes.all(),
                         DirectoryRoutes.all(),
                         AccountRoutes.all(),
+                        // These have paths that would also match /v1/sign-ins/{id}.
+                        SignInCookie.routes(),
+                        NotificationRoutes.all(),
                         SignInRoutes.all(),
                         SignInLinkRoutes.all(),
                         ErasureRoutes.all(),

@@ -56,18 +56,23 @@ public final class SignInRoutes {
                         "GET /v1/sign-ins",
                         exchange -> exchange.call(Operations.LIST_SIGN_INS, ListSignInsRequest.getDefaultInstance())
                                 .thenApply(SignInRoutes::list)),
-                Route.of("DELETE /v1/sign-ins", exchange -> end(exchange, EVERY)),
+                Route.of("DELETE /v1/sign-ins", exchange -> end(exchange, EVERY).thenApply(_ -> signedOut(exchange))),
                 Route.of("DELETE /v1/sign-ins/{id}", exchange -> end(exchange, one(exchange))),
                 Route.of(
                         "DELETE /v1/me/sign-in",
                         exchange -> exchange.call(Operations.SIGN_OUT, SignOutRequest.getDefaultInstance())
-                                .thenApply(ended -> Reply.NO_CONTENT)),
+                                .thenApply(_ -> signedOut(exchange))),
                 Route.of("GET /v1/peers/{peer}/sign-ins", SignInRoutes::listAsOperator)
                         .withAccess(Route.Access.OPERATOR),
                 Route.of("DELETE /v1/peers/{peer}/sign-ins", exchange -> endAsOperator(exchange, EVERY))
                         .withAccess(Route.Access.OPERATOR),
                 Route.of("DELETE /v1/peers/{peer}/sign-ins/{id}", exchange -> endAsOperator(exchange, one(exchange)))
                         .withAccess(Route.Access.OPERATOR));
+    }
+
+    private static Reply signedOut(Exchange exchange) {
+        SignInCookie.forget(exchange);
+        return Reply.NO_CONTENT;
     }
 
     private static CompletableFuture<Reply> methods(Exchange exchange) {
@@ -77,7 +82,12 @@ public final class SignInRoutes {
                         Json.array(
                                 methods.getIssuersList(),
                                 issuer -> Json.object(
-                                        "issuer", issuer.getName(), "provider", Json.orNull(issuer.getProvider()))),
+                                        "issuer",
+                                        issuer.getName(),
+                                        "provider",
+                                        Json.orNull(issuer.getProvider()),
+                                        "mail",
+                                        Json.ifTrue(issuer.getMail()))),
                         "history",
                         Json.ifNotEmpty(methods.getHistory()))));
     }

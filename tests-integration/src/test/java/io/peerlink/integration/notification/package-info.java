@@ -1,0 +1,2 @@
+/** Pushes and mail, with a push service and a mail relay on loopback. */
+package io.peerlink.integration.notification;
