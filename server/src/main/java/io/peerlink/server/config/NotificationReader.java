@@ -34,17 +34,19 @@ final class NotificationReader {
         NotificationConfig.Tls tls = tls();
         Duration unreadAfter = reader.duration("mail.unread-after", Duration.ofSeconds(1), Duration.ofDays(1));
         Duration interval = reader.duration("mail.interval", Duration.ofSeconds(1), Duration.ofDays(1));
+        Optional<NotificationConfig.Login> login = login();
+        String from = reader.text("mail.from", "");
+        String url = reader.text("mail.url", "");
         if (reader.text("mail.host", "").isEmpty()) {
             return Optional.empty();
         }
-        Optional<NotificationConfig.Login> login = login();
         if (login.isPresent() && tls == NotificationConfig.Tls.NONE && !ServerConfig.Web.isLoopbackName(host)) {
             reader.problem(
                     "mail.tls",
                     "must not be none with mail.user, because the password would cross the network in plain text");
         }
-        return Optional.of(
-                new NotificationConfig.Mail(host, port, tls, login, from(), url(web), unreadAfter, interval));
+        return Optional.of(new NotificationConfig.Mail(
+                host, port, tls, login, from(from), url(url.toLowerCase(Locale.ROOT), web), unreadAfter, interval));
     }
 
     private NotificationConfig.Tls tls() {
@@ -71,8 +73,7 @@ final class NotificationReader {
                         new NotificationConfig.Login(name, new Issuer.SecretFile(reader.path("mail.password-file"))));
     }
 
-    private String from() {
-        String from = reader.text("mail.from", "");
+    private String from(String from) {
         try {
             new InternetAddress(from, true).validate();
         } catch (AddressException _) {
@@ -81,8 +82,7 @@ final class NotificationReader {
         return from;
     }
 
-    private String url(ServerConfig.Web web) {
-        String url = reader.text("mail.url", "").toLowerCase(Locale.ROOT);
+    private String url(String url, ServerConfig.Web web) {
         if (url.isEmpty() && !web.urls().isEmpty()) {
             return web.urls().getFirst();
         }

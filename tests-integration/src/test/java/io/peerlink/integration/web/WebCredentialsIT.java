@@ -63,7 +63,11 @@ final class WebCredentialsIT {
             "encryption_key",
             "a2V5",
             "signature",
-            "c2ln");
+            "c2ln",
+            "start",
+            "22:00",
+            "end",
+            "07:00");
 
     @RegisterExtension
     static final TestCluster CLUSTER = TestCluster.ofThree()

@@ -55,7 +55,7 @@ final class DoctorCommandTest {
 
     @Test
     void doesNotWarnAboutAResponsiveRouter() throws IOException {
-        assertThat(examine(5)).contains("ok clock n1").doesNotContain("warn");
+        assertThat(examine(6)).contains("ok clock n1").doesNotContain("warn");
     }
 
     /** Returns the command's output for a router that responds to this many queries. */
