@@ -44,6 +44,8 @@ test("messages that are written offline arrive once and in order, also after a r
 test("a block stops direct messages, and the refusal says what to do", async (t) => {
   const { ann, ben } = await garden(t);
   const [laptop, phone] = await Promise.all([ann.open(ben.id), ben.open(ann.id)]);
+  // After the block, Ben could no longer open the conversation.
+  await composer(phone).waitFor();
 
   await click(laptop, "Options");
   await click(dialog(laptop), "Block");
