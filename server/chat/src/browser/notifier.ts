@@ -29,7 +29,8 @@ export function startNotifier(session: ChatSession, room?: string) {
   };
   // An element for one room must not silence a tab that announces all.
   navigator.locks.request(`peerlink.${session.storage.prefix}notifier${room ?? ""}`, { signal }, lead).catch(() => {});
-  const routeOf = ({ user, address }: Destination) => (user === session.name ? session.navigation.routeAt(address) : undefined);
+  const routeOf = ({ user, address }: Destination) =>
+    user === session.name ? session.navigation.routeAt(address) : undefined;
   const onClick = ({ data }: MessageEvent<Destination>) => {
     const route = routeOf(data);
     if (route) session.navigation.go(route);
@@ -54,7 +55,9 @@ export function startNotifier(session: ChatSession, room?: string) {
     });
   };
   const stopTidying = undoAll(
-    [session.conversations, session.threads].map((list) => list.subscribe(() => (tidying ??= setTimeout(tidy, TIDY_MS)))),
+    [session.conversations, session.threads].map((list) =>
+      list.subscribe(() => (tidying ??= setTimeout(tidy, TIDY_MS))),
+    ),
   );
   return () => {
     alerts.close();
@@ -92,7 +95,10 @@ async function show(session: ChatSession, { title, route, ...options }: Alert, s
     // Phones show notifications only through a service worker, which the app's own page registers.
     const registration = await navigator.serviceWorker?.getRegistration();
     if (session.isClosed) return;
-    const data: Destination = { user: session.name, address: new URL(session.navigation.href(route), location.href).href };
+    const data: Destination = {
+      user: session.name,
+      address: new URL(session.navigation.href(route), location.href).href,
+    };
     await registration?.showNotification(title, { ...options, data });
   }
 }

@@ -79,7 +79,9 @@ export function ThisDevice() {
   };
   const test = useAction(async () => {
     if (!(await session.notifications.test())) {
-      throw new Refusal("The test could not be sent. Turn notifications off and on, or tell the person who runs this chat.");
+      throw new Refusal(
+        "The test could not be sent. Turn notifications off and on, or tell the person who runs this chat.",
+      );
     }
     setTested(true);
   });
@@ -114,7 +116,8 @@ function hintFor(worksWhileClosed: boolean) {
       ? "On an iPhone or iPad, first tap Share, and then Add to Home Screen. Open the chat from there, and turn them on."
       : "This browser cannot show them here.";
   }
-  if (Notification.permission === "denied") return "Your browser blocks them. Allow notifications in its settings for this site.";
+  if (Notification.permission === "denied")
+    return "Your browser blocks them. Allow notifications in its settings for this site.";
   return `For mentions, replies and direct messages, ${worksWhileClosed ? "even while the chat is closed" : "while the chat is open in a tab"}.`;
 }
 

@@ -20,7 +20,11 @@ export function SettingsDialog({ onClose }: { onClose: () => void }) {
         {host.account ? (
           <div class="row spread">
             <span>Notifications and email</span>
-            <button class="button small" aria-label="Change notifications and email" onClick={() => overlays.open(NotificationsDialog, {})}>
+            <button
+              class="button small"
+              aria-label="Change notifications and email"
+              onClick={() => overlays.open(NotificationsDialog, {})}
+            >
               Change
             </button>
           </div>

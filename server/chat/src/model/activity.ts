@@ -15,7 +15,10 @@ export class Activity {
   onInput = () => {
     this.#inputAt = Date.now();
     if (this.#timer) return;
-    this.#timer = setInterval(() => (Date.now() - this.#inputAt < IDLE_MS ? this.#report(true) : this.end()), REPORT_MS);
+    this.#timer = setInterval(
+      () => (Date.now() - this.#inputAt < IDLE_MS ? this.#report(true) : this.end()),
+      REPORT_MS,
+    );
     this.#report(true);
   };
 

@@ -38,7 +38,9 @@ export class Room implements Readable {
   subscribe(listener: () => void) {
     const session = this.#session;
     return undoAll(
-      [this.#facts, session, session.conversations, session.people, session.notifications].map((store) => store.subscribe(listener)),
+      [this.#facts, session, session.conversations, session.people, session.notifications].map((store) =>
+        store.subscribe(listener),
+      ),
     );
   }
 

@@ -22,7 +22,8 @@ const BY_CODE: Record<string, string> = {
   WRONG_KEY: "You have been signed out. Sign in again to continue.",
   BAD_ADDRESS: "That is not an email address that works here. Check its spelling.",
   BAD_CODE: "That code is wrong or has expired.",
-  ADDRESS_TAKEN: "Another account in this chat has that address. To use that account, sign out, and sign in with the address.",
+  ADDRESS_TAKEN:
+    "Another account in this chat has that address. To use that account, sign out, and sign in with the address.",
   MAIL_FAILED: "The mail could not be sent. Try again later.",
   TOO_MANY_SUBSCRIBERS: "The limit for this setting has been reached. Mentions still reach you.",
   BAD_PROFILE: "That text is too long or has a line break. Shorten it.",

@@ -71,8 +71,8 @@ export function SignInScreen({ account }: { account: Account }) {
               <MailForm account={account} issuers={byMail} isPrimary={providers.length === 0} />
             ) : (
               <p class={providers.length > 0 ? "muted" : undefined}>
-                {providers.length > 0 ? "Or open" : "Open"} the sign-in link that you were sent. If you have none, ask the
-                person who runs this chat.
+                {providers.length > 0 ? "Or open" : "Open"} the sign-in link that you were sent. If you have none, ask
+                the person who runs this chat.
               </p>
             )}
             <PasteForm account={account} />
@@ -102,8 +102,8 @@ function MailForm({ account, issuers, isPrimary }: { account: Account; issuers: 
       <ErrorNote error={send.error} />
       {sentTo && (
         <p class="note" role="status">
-          If {sentTo} belongs to a member, a link is on its way. Look in your spam folder too. If nothing arrives, ask the
-          person who runs this chat.
+          If {sentTo} belongs to a member, a link is on its way. Look in your spam folder too. If nothing arrives, ask
+          the person who runs this chat.
         </p>
       )}
       <button class={isPrimary ? "button primary large" : "button large"} disabled={send.busy}>
@@ -132,7 +132,8 @@ function PasteForm({ account }: { account: Account }) {
 /** On an iPhone, a link opens in Safari, and would sign only Safari in. */
 function CopyOffer({ secret }: { secret: string }) {
   const [result, setResult] = useState("");
-  const copy = () => copyText(linkAddress(location.href, secret), "Copied. Now open the chat from your home screen, and paste it.");
+  const copy = () =>
+    copyText(linkAddress(location.href, secret), "Copied. Now open the chat from your home screen, and paste it.");
   return (
     <>
       <button type="button" class="button large" onClick={() => copy().then(setResult)}>

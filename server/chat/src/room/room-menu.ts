@@ -38,7 +38,10 @@ export function optionsOf({ session, overlays, host }: Chat, room: Room) {
     ...(host.extras?.roomItems?.(room) ?? []),
     listed?.lastMessage &&
       listed.unread > 0 && { icon: "checks", label: "Mark as read", run: () => room.markRead().catch(overlays.fail) },
-    listed && isChannel && Boolean(session.notifications.settings?.push_key) && muteItem("all", "bell", "Notify of every message"),
+    listed &&
+      isChannel &&
+      Boolean(session.notifications.settings?.push_key) &&
+      muteItem("all", "bell", "Notify of every message"),
     listed && muteItem("unmuted", "bell", "Notify as usual"),
     listed && !person && muteItem("mentions", "at", "Only mentions"),
     listed && muteItem("muted", "muted", "Mute"),

@@ -62,5 +62,8 @@ test("a notification is settled once its message is listed and read", (t) => {
     return isSettled(session, { room: "ann", at: 5 });
   };
 
-  assert.deepEqual([isSettledWith(4), isSettledWith(5, 5), isSettledWith(5), isSettledWith(6, 6)], [false, false, true, true]);
+  assert.deepEqual(
+    [isSettledWith(4), isSettledWith(5, 5), isSettledWith(5), isSettledWith(6, 6)],
+    [false, false, true, true],
+  );
 });
