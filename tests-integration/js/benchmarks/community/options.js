@@ -3,6 +3,7 @@ import { join, resolve } from "node:path";
 import { parseArgs } from "node:util";
 import { CHECKOUT, CHECKOUT_DISTRIBUTION } from "../chat/servers/peerlink.js";
 import { ACTIVE_CHANNELS, MEMBERS_MIN } from "./members.js";
+import { BURST_MEMBERS_MIN } from "./push-burst.js";
 
 /** @import { Options } from "./types.js" */
 
@@ -25,6 +26,8 @@ The load:
   --idle SECONDS        measured time without events (default: 60); use 600 to include slow timers
   --wide-member N       one of the members is in N channels
   --restart             finally restart the router under the open apps
+  --subscribed          every member has a push subscription, at a service on loopback
+  --push-burst          instead of opening apps, mention every member at once, and time the pushes
 
 Other options:
   --base-port P         the first of 100 free ports (default: 29300)
@@ -55,6 +58,8 @@ export function parseOptions(args) {
       idle: { type: "string", default: "60" },
       "wide-member": { type: "string" },
       restart: { type: "boolean", default: false },
+      subscribed: { type: "boolean", default: false },
+      "push-burst": { type: "boolean", default: false },
       "base-port": { type: "string", default: "29300" },
       logs: { type: "string" },
       help: { type: "boolean", short: "h" },
@@ -68,17 +73,20 @@ export function parseOptions(args) {
     if (!(value >= min && value <= max)) throw new Error(`--${name} must be a number from ${min} to ${max}, not ${values[name]}`);
     return value;
   };
-  if (values.restart && values.synapse) throw new Error("--restart works only with PeerLink");
+  const subscribed = values.subscribed || values["push-burst"];
+  if ((values.restart || subscribed) && values.synapse) throw new Error("--restart, --subscribed and --push-burst work only with PeerLink");
   return {
     system: systemOf(values),
     load: {
-      members: integer("members", MEMBERS_MIN, 100_000),
+      members: integer("members", values["push-burst"] ? BURST_MEMBERS_MIN : MEMBERS_MIN, 100_000),
       rate: integer("rate", 1, 1000),
       warmup: integer("warmup", 0, 3600),
       duration: integer("duration", 1, 3600),
       idle: integer("idle", 1, 3600),
       wideMember: values["wide-member"] === undefined ? undefined : integer("wide-member", ACTIVE_CHANNELS.length, 1000),
       restart: values.restart,
+      subscribed,
+      pushBurst: values["push-burst"],
     },
     basePort: integer("base-port", 1024, 65_400),
     logs: values.logs,

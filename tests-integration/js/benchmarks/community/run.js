@@ -8,7 +8,9 @@ import { join } from "node:path";
 import { copyLogs } from "../chat/run.js";
 import { requireFreePorts, requireLoopback } from "../chat/servers/ports.js";
 import { membersOf } from "./members.js";
+import { pushBurst } from "./push-burst.js";
 import { PeerLinkServer } from "./servers/peerlink.js";
+import { PushService } from "./servers/push-service.js";
 import { SynapseServer } from "./servers/synapse.js";
 
 /** @import { Result } from "../chat/types.js" */
@@ -16,6 +18,7 @@ import { SynapseServer } from "./servers/synapse.js";
 
 /** The time for opening the apps, for backlogs and for the restart, beyond the phases of fixed length. */
 const SPARE_SECONDS = 1200;
+const PUSH_PORT_OFFSET = 99;
 
 /**
  * If the run fails, its result has the field `error` and the figures of the completed phases.
@@ -23,8 +26,9 @@ const SPARE_SECONDS = 1200;
  * @param {AbortSignal} signal
  */
 export async function run({ system, load, basePort, logs }, signal) {
+  const pushes = load.subscribed ? new PushService(basePort + PUSH_PORT_OFFSET) : undefined;
   /** @type {Server} */
-  const server = system.name === "peerlink" ? new PeerLinkServer(system) : new SynapseServer(system);
+  const server = system.name === "peerlink" ? new PeerLinkServer(system, pushes) : new SynapseServer(system);
   await server.check();
   await requireFreePorts(basePort);
   /** @type {Result} */
@@ -34,14 +38,18 @@ export async function run({ system, load, basePort, logs }, signal) {
   chmodSync(directory, 0o711);
   const site = { directory, basePort, accounts: load.members, secret: randomBytes(32).toString("hex") };
   try {
+    await pushes?.start();
     const community = await server.start(site, membersOf(load), signal);
     result.version = community.version;
     await requireLoopback(Object.values(community.node));
-    await generate({ system, load, community }, { directory, server, result, signal });
+    if (pushes && load.pushBurst) Object.assign(result, await pushBurst(community, load, pushes));
+    else await generate({ system, load, community }, { directory, server, result, signal });
+    if (pushes) result.pushes = pushes.pushes;
   } catch (error) {
     result.error = /** @type {Error} */ (error).message;
   } finally {
     await server.stop();
+    pushes?.stop();
     try {
       if (logs) copyLogs(directory, logs);
     } finally {

@@ -23,6 +23,8 @@ export interface Load {
   /** The number of channels of the wide member, if there is one. */
   wideMember: number | undefined;
   restart: boolean;
+  subscribed: boolean;
+  pushBurst: boolean;
 }
 
 export interface Options {

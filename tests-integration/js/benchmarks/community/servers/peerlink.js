@@ -9,6 +9,7 @@ import { mapConcurrently } from "../concurrently.js";
 
 /** @import { Site } from "../../chat/types.js" */
 /** @import { Member, PeerLinkSystem, Server } from "../types.js" */
+/** @import { PushService } from "./push-service.js" */
 
 const DEFAULT_BASE_PORT = 7400;
 const SIGN_INS_AT_ONCE = 20;
@@ -19,12 +20,17 @@ const READINESS_POLLS = 250;
 /** @implements {Server} */
 export class PeerLinkServer {
   #system;
+  #pushes;
   /** @type {Router | undefined} */
   #router;
 
-  /** @param {PeerLinkSystem} system */
-  constructor(system) {
+  /**
+   * @param {PeerLinkSystem} system
+   * @param {PushService} [pushes] the service at which every member subscribes
+   */
+  constructor(system, pushes) {
     this.#system = system;
+    this.#pushes = pushes;
   }
 
   async check() {
@@ -40,10 +46,11 @@ export class PeerLinkServer {
   async start(site, members, signal) {
     const router = new Router(this.#system.distribution, site, signal);
     this.#router = router;
-    await router.configure();
+    await router.configure(this.#pushes ? `peerlink.push.allow = ["${this.#pushes.origin}"]` : "");
     const pid = await router.start();
     await importMembers(router, members);
     const tokens = await signIn(router, members);
+    if (this.#pushes) await subscribe(router, tokens, this.#pushes);
     const [version] = (await router.command("--version")).split("\n");
     return { version, url: router.url, node: { server: pid }, tokens };
   }
@@ -90,11 +97,12 @@ class Router {
     return this.command(...args, "--issuer", "community", "--operator", "admin");
   }
 
-  async configure() {
+  /** @param {string} addition to the router's file */
+  async configure(addition) {
     await this.command("community", "init", "chat", "--url", this.url);
     const file = join(this.site.directory, "chat/router.conf");
     const moved = (/** @type {string} */ number) => String(Number(number) - DEFAULT_BASE_PORT + this.site.basePort);
-    writeFileSync(file, readFileSync(file, "utf8").replace(/\b74[0128]1\b/g, moved));
+    writeFileSync(file, readFileSync(file, "utf8").replace(/\b74[0128]1\b/g, moved) + addition);
   }
 
   /** Returns the pid once the router is ready. */
@@ -155,5 +163,22 @@ async function signIn(router, members) {
     });
     if (!response.ok) throw new Error(`member ${index} could not sign in: ${await response.text()}`);
     return /** @type {string} */ ((await response.json()).token);
+  });
+}
+
+/**
+ * @param {Router} router
+ * @param {string[]} tokens
+ * @param {PushService} service
+ */
+async function subscribe({ url }, tokens, service) {
+  await mapConcurrently([...tokens.entries()], SIGN_INS_AT_ONCE, async ([index, token]) => {
+    const response = await fetch(`${url}/v1/me/push`, {
+      method: "PUT",
+      headers: { Authorization: `Bearer ${token}`, "Content-Type": "application/json" },
+      body: JSON.stringify(service.subscription(index, `${url}/chat/`)),
+    });
+    const text = await response.text();
+    if (!response.ok) throw new Error(`member ${index} could not subscribe: ${text}`);
   });
 }
