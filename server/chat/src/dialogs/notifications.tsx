@@ -116,8 +116,9 @@ function hintFor(worksWhileClosed: boolean) {
       ? "On an iPhone or iPad, first tap Share, and then Add to Home Screen. Open the chat from there, and turn them on."
       : "This browser cannot show them here.";
   }
-  if (Notification.permission === "denied")
+  if (Notification.permission === "denied") {
     return "Your browser blocks them. Allow notifications in its settings for this site.";
+  }
   return `For mentions, replies and direct messages, ${worksWhileClosed ? "even while the chat is closed" : "while the chat is open in a tab"}.`;
 }
 

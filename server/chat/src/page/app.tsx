@@ -44,8 +44,9 @@ export function SignInApp({ site, onTheme }: { site: Site; onTheme: (theme: stri
   useEffect(() => void (session || showStatus(0, "")), [session]);
   const shell = useMemo(() => session && <Shell key={session} session={session} host={host} />, [session, host]);
 
-  if (unsubscribeCode)
+  if (unsubscribeCode) {
     return <UnsubscribeScreen site={site} code={unsubscribeCode} onDone={() => setUnsubscribeCode(undefined)} />;
+  }
   if (account.finishing || account.restoring) return <Loading />;
   if (account.link) {
     return (
