@@ -49,7 +49,7 @@ public final class Contacts {
     /**
      * Makes the peer the holder of an address, in place of any other that it has.
      *
-     * @param proved false if only an operator vouches for the address, of which only the hash is then stored
+     * @param proved false if an operator supplied the address and the user has not verified it; only its hash is then stored
      * @return false, without a change, if another user holds the address
      */
     public static boolean assign(EntryState state, String peer, String address, boolean proved) {
@@ -62,7 +62,7 @@ public final class Contacts {
             return true;
         }
         deleteAddress(transaction, peer);
-        // Whoever reads the previous mailbox must not keep a way in.
+        // Links that were mailed to the previous address must stop working.
         state.signInLinks()
                 .removeIf(
                         peer,
@@ -88,7 +88,7 @@ public final class Contacts {
                                 key(Peers.findOrEmpty(rows, peer).getIssuer(), address)));
     }
 
-    /** Closes every way in by mail, until the user stores another address. */
+    /** Disables sign-in by mail, until the user stores another address. */
     public static void retireAddress(EntryState state, String peer) {
         Transaction transaction = state.transaction();
         if (state.entry().reached(Formats.VERSION_0_9)
@@ -100,7 +100,7 @@ public final class Contacts {
         }
     }
 
-    /** Forgets an address for which only an operator vouches. */
+    /** Forgets an address that an operator supplied and the user has not verified. */
     public static void dropUnproved(Transaction transaction, String peer) {
         if (of(transaction, peer).getAddress().isEmpty()) {
             deleteAddress(transaction, peer);

@@ -83,25 +83,25 @@ final class StayingInIT {
     }
 
     @Test
-    void membersAndStrangersGetTheSameAnswersUnderTheSameLimits() {
+    void knownAndUnknownAddressesGetTheSameAnswersUnderTheSameLimits() {
         Club.Member ann = club.member("Ann");
         Club.Member ben = club.member("Ben");
-        String stranger = Club.unique("s") + "@example.com";
+        String unknown = Club.unique("s") + "@example.com";
         club.operator().put("/v1/peers/" + ann.name() + "/suspension", "").expect(200);
-        for (String address : List.of(stranger, ann.address(), ben.address())) {
+        for (String address : List.of(unknown, ann.address(), ben.address())) {
             assertThat(Stream.generate(() -> club.askForLink(address)).limit(3))
                     .allMatch(answer -> answer.status() == 202 && answer.body().equals("{}\n"));
             club.askForLink(address).expect(429, "RATE_LIMITED");
         }
 
         Map<Integer, Long> statuses = IntStream.range(0, 1_000)
-                .mapToObj(i -> club.askForLink(i + stranger).status())
+                .mapToObj(i -> club.askForLink(i + unknown).status())
                 .collect(Collectors.groupingBy(status -> status, Collectors.counting()));
 
         // The requests above have taken 12 of this client's 30.
         assertThat(statuses).isEqualTo(Map.of(202, 18L, 429, 982L));
         RELAY.awaitMail(ben.address(), 3);
-        assertThat(RELAY.to(stranger)).isEmpty();
+        assertThat(RELAY.to(unknown)).isEmpty();
         assertThat(RELAY.to(ann.address())).isEmpty();
         club.askForLink("ann@example.com\\r\\nBcc: eve@example.org").expect(400, "BAD_ADDRESS");
     }

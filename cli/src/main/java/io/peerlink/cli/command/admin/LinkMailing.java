@@ -28,7 +28,7 @@ final class LinkMailing {
      * @param mail takes a peer name and an address
      */
     int send(AddressBook book, BiFunction<String, String, SignIns.Mailed> mail) {
-        book.strangers()
+        book.unmatchedAddresses()
                 .forEach(address ->
                         report(address, new SignIns.Mailed(SignIns.MailResult.SKIPPED, "no user has this address")));
         book.byPeer().forEach((peer, address) -> report(address, mail.apply(peer, address)));

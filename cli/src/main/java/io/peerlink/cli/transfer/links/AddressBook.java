@@ -177,7 +177,7 @@ public final class AddressBook {
     }
 
     /** Returns the addresses that belong to no user of the issuer. */
-    public List<String> strangers() {
+    public List<String> unmatchedAddresses() {
         Set<String> known =
                 byName.values().stream().map(EmailAddresses::lowerAscii).collect(Collectors.toSet());
         return bySubject.values().stream()

@@ -48,7 +48,7 @@ final class Health {
         }
     }
 
-    /** Records a failure that a repeat cannot mend. */
+    /** Records a failure that is not retried. */
     synchronized void refused(String cause) {
         if (error == null) {
             LOGGER.warn("{} fails: {}", name, cause);

@@ -62,7 +62,7 @@ public final class MailHandler {
 
     private final HourlyLimiter byClient = new HourlyLimiter(PER_CLIENT);
     private final HourlyLimiter byAddress = new HourlyLimiter(PER_ADDRESS);
-    /** Requests for strangers' addresses can evict a key from the previous limiter, but not from this one. */
+    /** Requests for unknown addresses can evict a key from the previous limiter, but not from this one. */
     private final HourlyLimiter linksByUser = new HourlyLimiter(PER_ADDRESS);
 
     private final HourlyLimiter allLinks = new HourlyLimiter(MAILS_PER_HOUR);
@@ -108,7 +108,7 @@ public final class MailHandler {
         var _ = changes.createLink(issuer.name(), "", link, address, REQUESTED_TTL.toMillis())
                 .thenAccept(created -> {
                     if (created) {
-                        mailer().sendPatiently(peer, letters().requestedLink(address, link));
+                        mailer().sendWithRetries(peer, letters().requestedLink(address, link));
                     }
                 });
     }

@@ -46,7 +46,7 @@ final class Mailer implements AutoCloseable {
     }
 
     /** Repeats a failed attempt for some minutes. Only this router's memory holds the mail. */
-    void sendPatiently(String peer, Relay.Letter letter) {
+    void sendWithRetries(String peer, Relay.Letter letter) {
         CompletableFuture<Relay.Answer> last = send(peer, letter);
         for (Duration pause : RETRIES) {
             last = last.thenCompose(answer -> answer.result() == Tally.Result.FAILED

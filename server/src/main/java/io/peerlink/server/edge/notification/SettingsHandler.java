@@ -154,7 +154,7 @@ public final class SettingsHandler {
                     ErrorCode.BAD_REQUEST, "this sign-in has no push subscription", "subscribe first");
         }
         requireTurn(tests.take(caller.peer()), "too many test pushes (limit " + TESTS_PER_HOUR + " an hour)");
-        Notice notice = new Notice("test", "Notifications work", "This device is told of your new messages.", "/");
+        Notice notice = new Notice("test", "Notifications work", "This device will notify you of new messages.", "/");
         return notifier.keys()
                 .get()
                 .thenCompose(keys -> notifier.pushes().send(new PushSender.Push(keys, caller.peer(), device, notice)))

@@ -220,7 +220,7 @@ public final class SignInApplier {
             return new Outcome.Refused(Rejection.UNKNOWN_SIGN_IN);
         }
         tokens.end(peer, ended);
-        // A thief may have set the address, or may read its mailbox.
+        // An attacker may have set the address, or may read its mailbox.
         List<Long> setBy = Contacts.of(state.transaction(), peer).getAddressSetByList();
         if (command.getAll()
                 && (command.getByOperator()

@@ -20,7 +20,7 @@ import java.util.function.Predicate;
 
 /** Creates and revokes sign-in links. */
 final class SignInLinkApplier {
-    /** Each kind of link counts separately. Otherwise a stranger who asks for links by mail could displace an operator's. */
+    /** Each kind of link counts separately. Otherwise an anonymous caller who asks for links by mail could displace an operator's. */
     private static final int LINKS_PER_USER = 10;
 
     private static final int OPEN_LINKS_MAX = 100;
